@@ -1,8 +1,7 @@
 import type { CacheStatus } from '@freshread/mock-server'
-import { useSignal } from '@preact/signals'
-import type { ComponentType, JSX } from 'preact'
-import { useEffect } from 'preact/hooks'
+import type { JSX } from 'preact'
 import { FaultBadges } from './faults/fault-badges.tsx'
+import { LazyPanel } from './lazy-panel.tsx'
 import { usePage } from './page.ts'
 import { PANELS, type Panel } from './panels.ts'
 import { Reads } from './timeline/reads.tsx'
@@ -10,12 +9,20 @@ import { Reads } from './timeline/reads.tsx'
 export function App(): JSX.Element {
   const page = usePage()
   const info = page.live.info.value
+  const failure = page.live.failure.value
   const panels = info ? PANELS.filter(({ needsCluster }) => info.hasCluster || !needsCluster) : []
   const open = panels.find(({ id }) => id === page.panel.value) ?? panels[0]
   return (
     <>
       <Header offersThaw={open?.id !== 'caches'} />
-      <main>{open && <Panels panels={panels} open={open} />}</main>
+      <main>
+        {failure !== undefined && page.live.state.value === undefined && (
+          <p class="notice" role="alert">
+            {failure}
+          </p>
+        )}
+        {open && <Panels panels={panels} open={open} />}
+      </main>
     </>
   )
 }
@@ -57,7 +64,7 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
           <Fact
             name="client watches"
             value={state.watches}
-            title="Open watches of clients. The table of caches also counts those of the simulated cluster"
+            title="Open watches of clients. The table of caches also counts those of the simulated cluster and the dashboard"
           />
         </dl>
       )}
@@ -106,14 +113,6 @@ function Fact({ name, value, title }: FactProps): JSX.Element {
 /** The tabs, and the panel that is open. */
 function Panels({ panels, open }: { readonly panels: readonly Panel[]; readonly open: Panel }): JSX.Element {
   const page = usePage()
-  const loaded = useSignal<ReadonlyMap<string, ComponentType>>(new Map())
-  useEffect(() => {
-    if (loaded.value.has(open.id)) return
-    void page.run(async () => {
-      const component = await open.load()
-      loaded.value = new Map([...loaded.value, [open.id, component]])
-    })
-  }, [open.id])
   const move = (event: KeyboardEvent): void => {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key]
     if (step === undefined) return
@@ -121,7 +120,7 @@ function Panels({ panels, open }: { readonly panels: readonly Panel[]; readonly 
     page.open(next.id)
     document.getElementById(`tab-${next.id}`)!.focus()
   }
-  const Open = loaded.value.get(open.id)
+  const Content = open.content
   return (
     <section class="panels">
       <div role="tablist" aria-label="Panels" onKeyDown={move}>
@@ -142,7 +141,7 @@ function Panels({ panels, open }: { readonly panels: readonly Panel[]; readonly 
       </div>
       <Reads panel={open} />
       <div id="panel" role="tabpanel" aria-labelledby={`tab-${open.id}`}>
-        {Open && <Open />}
+        {'load' in Content ? <LazyPanel key={open.id} load={Content.load} /> : <Content />}
       </div>
     </section>
   )

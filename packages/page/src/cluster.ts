@@ -4,13 +4,18 @@ import type { DashboardInfo, Difference } from './dashboard-routes.ts'
 /** Sends the dashboard's requests, either over the network or to a server running in the page. */
 export type Fetch = (path: string, init?: RequestInit) => Promise<Response>
 
+/** Opens a stream of JSON messages over a WebSocket. Returns `undefined` if that fails. */
+export type OpenSocket = <T>(path: string, signal: AbortSignal) => Promise<ReadableStream<T> | undefined>
+
 /** The dashboard's client for the mock server. */
 export class Cluster {
   /** Sends an ordinary API request, which is journaled and subject to faults. */
   readonly fetch: Fetch
+  readonly #openSocket: OpenSocket | undefined
   #isAnonymous = false
 
-  constructor(fetch: Fetch) {
+  constructor(fetch: Fetch, openSocket?: OpenSocket) {
+    this.#openSocket = openSocket
     this.fetch = (path, init) => fetch(this.#isAnonymous ? asAdmin(path) : path, init)
   }
 
@@ -49,10 +54,23 @@ export class Cluster {
     return ensureOk(this.fetch(`/_freshread/unseen${path}`, init))
   }
 
+  /** Watches a collection as Table rows. Like {@link Cluster.unseen}, it leaves no trace. */
+  watchTable<T>(path: string, signal: AbortSignal): AsyncIterable<T> {
+    return this.#stream(`/_freshread/dashboard/table${path}`, signal)
+  }
+
   /** Streams the server's events. */
-  async *events(signal: AbortSignal): AsyncIterable<ServerEvent> {
-    const response = await ensureOk(this.fetch('/_freshread/happenings', { signal }))
-    yield* jsonLines<ServerEvent>(response)
+  events(signal: AbortSignal): AsyncIterable<ServerEvent> {
+    return this.#stream('/_freshread/happenings', signal)
+  }
+
+  /**
+   * Prefers a WebSocket, because all tabs of a browser share six HTTP/1.1 connections to a server. A plain request
+   * remains for a proxy that cannot upgrade, and it reports why the server refused.
+   */
+  async *#stream<T>(path: string, signal: AbortSignal): AsyncIterable<T> {
+    const messages = await this.#openSocket?.<T>(path, signal)
+    yield* messages ? chunksOf(messages) : jsonLines<T>(await ensureOk(this.fetch(path, { signal })))
   }
 }
 
@@ -64,7 +82,10 @@ function asAdmin(path: string): string {
 
 /** Returns a successful response. Otherwise, throws an Error with the Status message or the body. */
 export async function ensureOk(pending: Promise<Response>): Promise<Response> {
-  const response = await pending
+  const response = await pending.catch((error: unknown) => {
+    // Each browser has its own words for this, such as "Failed to fetch".
+    throw error instanceof TypeError ? new Error('The server did not respond.', { cause: error }) : error
+  })
   if (response.ok) return response
   const text = await response.text()
   throw new Error(messageIn(text) ?? (text.trim() || `The server returned ${response.status}`))
@@ -80,14 +101,21 @@ export function messageIn(text: string): string | undefined {
 }
 
 /** Parses a stream of newline-delimited JSON, such as a watch. */
-export async function* jsonLines<T>(response: Response): AsyncIterable<T> {
-  const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader()
+async function* jsonLines<T>(response: Response): AsyncIterable<T> {
   let rest = ''
-  for (;;) {
-    const { done, value } = await reader.read()
-    if (done) return
-    const lines = (rest + value).split('\n')
+  for await (const text of chunksOf(response.body!.pipeThrough(new TextDecoderStream()))) {
+    const lines = (rest + text).split('\n')
     rest = lines.pop()!
     for (const line of lines) if (line !== '') yield JSON.parse(line) as T
+  }
+}
+
+/** Iterates over a stream, which Safari cannot do itself, and cancels it if the loop ends early. */
+async function* chunksOf<T>(stream: ReadableStream<T>): AsyncIterable<T> {
+  const reader = stream.getReader()
+  try {
+    for (let read = await reader.read(); !read.done; read = await reader.read()) yield read.value
+  } finally {
+    await reader.cancel()
   }
 }

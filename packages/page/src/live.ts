@@ -12,6 +12,8 @@ const RETRY_MS = 1000
 /** The server's live state, as signals. They are updated in one batch, at most ten times a second. */
 export class Live {
   readonly isConnected: Signal<boolean> = signal(false)
+  /** Why the last attempt to connect failed. */
+  readonly failure: Signal<string | undefined> = signal()
   readonly info: Signal<DashboardInfo | undefined> = signal()
   readonly state: Signal<ControlState | undefined> = signal()
   readonly caches: Signal<readonly CacheStatus[]> = signal([])
@@ -43,8 +45,8 @@ export class Live {
             if (event.journal) this.journal.value = merged(this.journal.value, event.journal)
           })
         }
-      } catch {
-        // The server has stopped, or has not started yet.
+      } catch (error) {
+        this.failure.value = (error as Error).message
       }
       this.isConnected.value = false
       await delay(systemClock, RETRY_MS)
@@ -54,6 +56,7 @@ export class Live {
   /** Resets the state on each connection, because the server resends its journal and may be a different process. */
   #begin(): void {
     this.isConnected.value = true
+    this.failure.value = undefined
     this.track.value = new Track()
     this.journal.value = []
   }

@@ -11,7 +11,7 @@ export class Page {
   readonly cluster: Cluster
   readonly live: Live = new Live()
   /** The id of the panel that is open. */
-  readonly panel: Signal<string> = signal(location.hash.slice(1).split('/')[0]!)
+  readonly panel: Signal<string> = signal(linkedPanel())
   /** The selected request, shared by the timeline and the journal. */
   readonly request: Signal<JournalEntry | undefined> = signal()
   /** The last error message, shown in the header. */
@@ -22,7 +22,11 @@ export class Page {
 
   constructor(cluster: Cluster) {
     this.cluster = cluster
-    addEventListener('hashchange', () => (this.panel.value = location.hash.slice(1).split('/')[0]!))
+    addEventListener('hashchange', () => (this.panel.value = linkedPanel()))
+    // An error from before or during an outage does not describe the server that has come back.
+    this.live.isConnected.subscribe((isConnected) => {
+      if (isConnected) this.problem.value = undefined
+    })
   }
 
   /** Starts or stops the sample requests. */
@@ -32,9 +36,10 @@ export class Page {
     this.samples.value = end === undefined ? sendSamples(this.cluster) : undefined
   }
 
-  /** Opens a panel, as its tab does. */
+  /** Opens a panel, as its tab does. The browser's Back button returns to the previous one. */
   open(panel: string): void {
-    history.replaceState(null, '', `#${panel}`)
+    if (panel === this.panel.value) return
+    history.pushState(null, '', `#${panel}`)
     this.panel.value = panel
   }
 
@@ -52,6 +57,11 @@ export class Page {
   control(operation: string, args?: Readonly<Record<string, unknown>>): Promise<void> {
     return this.run(() => this.cluster.control(operation, args))
   }
+}
+
+/** The id of the panel that the URL's fragment names. */
+function linkedPanel(): string {
+  return location.hash.slice(1).split('/')[0]!
 }
 
 const Context = createContext<Page | undefined>(undefined)

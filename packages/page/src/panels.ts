@@ -11,8 +11,8 @@ export interface Panel {
   /** Whether the timeline starts open or as a one-line summary. By default, the tab has none. */
   readonly timeline?: 'open' | 'summary'
   readonly needsCluster?: boolean
-  /** Loads the component when the tab is first opened. The component gets its state from `usePage()`. */
-  readonly load: () => Promise<ComponentType>
+  /** The component, or a function that downloads it when the tab is first opened. It gets its state from `usePage()`. */
+  readonly content: ComponentType | { readonly load: () => Promise<ComponentType> }
 }
 
 /** The panels, in tab order. Register new panels here. */
@@ -21,25 +21,25 @@ export const PANELS: readonly Panel[] = [
     id: 'workloads',
     title: 'Workloads',
     needsCluster: true,
-    load: async () => (await import('./workloads/workloads.tsx')).Workloads,
+    content: { load: async () => (await import('./workloads/workloads.tsx')).Workloads },
   },
-  { id: 'caches', title: 'Caches', timeline: 'open', load: async () => Caches },
-  { id: 'journal', title: 'Journal', timeline: 'open', load: async () => Journal },
+  { id: 'caches', title: 'Caches', timeline: 'open', content: Caches },
+  { id: 'journal', title: 'Journal', timeline: 'open', content: Journal },
   {
     id: 'objects',
     title: 'Objects',
     timeline: 'summary',
-    load: async () => (await import('./objects/objects.tsx')).Objects,
+    content: { load: async () => (await import('./objects/objects.tsx')).Objects },
   },
   // It creates a Deployment, so only the playground has it.
   ...(import.meta.env.MODE === 'site'
-    ? [{ id: 'pods', title: 'Pods', load: async () => (await import('./pods/pods.tsx')).Pods }]
+    ? [{ id: 'pods', title: 'Pods', content: { load: async () => (await import('./pods/pods.tsx')).Pods } }]
     : []),
-  { id: 'lab', title: 'Lab', load: async () => (await import('./lab/lab.tsx')).Lab },
+  { id: 'lab', title: 'Lab', content: { load: async () => (await import('./lab/lab.tsx')).Lab } },
   {
     id: 'faults',
     title: 'Faults',
     timeline: 'summary',
-    load: async () => Faults,
+    content: Faults,
   },
 ]

@@ -1,8 +1,10 @@
 import { delay, systemClock } from '@freshread/core'
 import type { Cluster } from './cluster.ts'
 
-const MAPS = '/api/v1/namespaces/default/configmaps'
-const NAME = 'sample'
+// Faults are meant for the user's client, so the `sample` route skips them. The playground has no other client.
+const ROUTE = import.meta.env.MODE === 'site' ? '' : '/_freshread/dashboard/sample'
+const MAPS = `${ROUTE}/api/v1/namespaces/default/configmaps`
+const NAME = 'freshread-sample'
 
 /**
  * Generates sample traffic from three clients. One writes an object and reads it back, one sends consistent lists, and

@@ -18,10 +18,10 @@ describe.skipIf(!hasBrowser)('the page of a server with a path prefix and no ano
     page.on('dialog', (dialog) => void dialog.accept(entered.shift()))
     const requested: string[] = []
     page.on('request', (request) => requested.push(request.url()))
-    const events = page.waitForResponse((response) => response.url().endsWith('/happenings') && response.ok())
+    page.on('websocket', (socket) => requested.push(socket.url().replace(/^ws/, 'http')))
 
     await page.goto(`${url}/_freshread#lab/controller/fetch`)
-    await events
+    await page.getByText('caches fresh').waitFor()
     expect(entered).toEqual([])
     await page.getByRole('textbox', { name: 'Schedule' }).fill('')
     await page.getByRole('button', { name: 'Run', exact: true }).click()

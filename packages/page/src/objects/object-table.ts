@@ -1,6 +1,6 @@
 import { delay, systemClock } from '@freshread/core'
 import { batch, signal, type Signal } from '@preact/signals'
-import { jsonLines, type Cluster } from '../cluster.ts'
+import type { Cluster } from '../cluster.ts'
 
 /** A column as the server's Table defines it. */
 export interface TableColumn {
@@ -57,8 +57,8 @@ export class ObjectTable {
         const table = (await (await cluster.unseen(`${url}&resourceVersion=0`, options)).json()) as Table
         this.#fill(table)
         const from = table.metadata!.resourceVersion
-        const watch = await cluster.unseen(`${url}&watch=true&resourceVersion=${from}`, options)
-        for await (const event of jsonLines<TableEvent>(watch)) {
+        const watch = cluster.watchTable<TableEvent>(`${url}&watch=true&resourceVersion=${from}`, aborted)
+        for await (const event of watch) {
           if (event.type === 'ERROR') break
           this.#apply(event)
         }

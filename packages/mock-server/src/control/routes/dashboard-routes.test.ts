@@ -103,3 +103,29 @@ test.each([
   await server.fetch('/_freshread/dashboard/faults/1/remove', { method })
   expect((await server.fetch(MAPS)).status).toBe(status)
 })
+
+test('the sample route is journaled, and leaves faults, schedules and throttles to other requests', async () => {
+  const { server, get } = start()
+  server.control.failNext({ status: 503 })
+  server.control.schedule('1 unavailable')
+  const removeThrottle = server.control.throttle({ concurrency: 0 })
+  const faults: unknown = await get('faults')
+  expect(await get(`sample${MAPS}`)).toMatchObject({ kind: 'ConfigMapList' })
+  expect(server.journal.entries()).toMatchObject([{ url: MAPS, status: 200 }])
+  expect(await get('faults')).toEqual(faults)
+  removeThrottle()
+  expect(await get(`admin${MAPS}`)).toMatchObject({ code: 503 })
+})
+
+test("a watch on the table route does not count as a client's, and ends at a restart", async () => {
+  const { server } = start()
+  await send(server, 'POST', MAPS, { metadata: { name: 'a' } })
+  await server.fetch(`${MAPS}?watch=true`)
+  const watch = await server.fetch(`/_freshread/dashboard/table${MAPS}?watch=true`)
+  const reader = watch.body!.pipeThrough(new TextDecoderStream()).getReader()
+  expect((await reader.read()).value).toContain('"kind":"Table"')
+  expect(await server.control.state()).toMatchObject({ watches: 1 })
+  await server.control.restart()
+  while (!(await reader.read()).done);
+  expect(await server.control.state()).toMatchObject({ watches: 0 })
+})

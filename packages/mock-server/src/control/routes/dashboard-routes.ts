@@ -4,6 +4,7 @@ import type { KVEvent } from '@freshread/core'
 import { WarningRecorder } from '../../apiserver/wire/headers.ts'
 import type { KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
 import type { AccessControl } from './access.ts'
+import { exemptRequests } from '../faults/exempt-requests.ts'
 import type { Faults } from '../faults/faults.ts'
 
 export interface DashboardTarget {
@@ -11,6 +12,8 @@ export interface DashboardTarget {
   readonly cluster: { readonly enabled: boolean }
   readonly faults: Pick<Faults, 'active' | 'remove'>
   handle(request: KubeRequest): Promise<KubeResponse>
+  /** Handles a request without the journal, faults and authorization. A watch does not count as a client's. */
+  handleUnseen(request: KubeRequest): Promise<KubeResponse>
   /** The changes that a resource's cache has not received, with keys of the form `namespace/name` or `name`. */
   heldChanges(resource: string): readonly HeldChange[]
 }
@@ -29,7 +32,8 @@ export interface DashboardInfo {
 /** How storage differs from the cache for one object. */
 export type Difference = 'created' | 'changed' | 'deleted'
 
-const ADMIN = 'admin/'
+const FORWARD = /^(admin|sample)(\/.*)$/s
+const TABLE = 'table/'
 const REMOVE_FAULT = /^faults\/(\d+)\/remove$/
 
 /**
@@ -41,11 +45,14 @@ export async function respondDashboard(
   route: string,
   request: KubeRequest,
 ): Promise<KubeResponse | undefined> {
-  if (route.startsWith(ADMIN)) {
+  const [, sender, path] = FORWARD.exec(route) ?? []
+  if (path !== undefined) {
     // Forward the request to the Kubernetes API with the admin token, because the browser lacks the kubeconfig's
-    // credentials. It is then handled like any other request: the journal records it, and faults apply.
+    // credentials. The journal records it like any other request, and faults apply unless it is a sample.
     const headers = { ...request.headers, authorization: `Bearer ${server.access.authenticator.adminToken}` }
-    return server.handle({ ...request, path: route.slice(ADMIN.length - 1), headers })
+    const forwarded = { ...request, path, headers }
+    if (sender === 'sample') exemptRequests.add(forwarded)
+    return server.handle(forwarded)
   }
   const [, faultId] = REMOVE_FAULT.exec(route) ?? []
   if (faultId !== undefined && request.method === 'POST') {
@@ -53,6 +60,11 @@ export async function respondDashboard(
     return json(server.faults.active())
   }
   if (request.method !== 'GET') return undefined
+  if (route.startsWith(TABLE)) {
+    // The page watches over a WebSocket, on which a browser cannot set this header.
+    const headers = { ...request.headers, accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' }
+    return server.handleUnseen({ ...request, path: route.slice(TABLE.length - 1), headers })
+  }
   if (route === 'faults') return json(server.faults.active())
   if (route === 'info') return json(await infoOf(server, request))
   if (route !== 'differences') return undefined

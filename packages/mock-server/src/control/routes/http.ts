@@ -5,6 +5,7 @@ import type { AuditLog } from '../../apiserver/audit/audit-log.ts'
 import type { AuditEvent } from '../../apiserver/audit/event.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../../apiserver/wire/message.ts'
 import { WarningRecorder } from '../../apiserver/wire/headers.ts'
+import { offeredProtocols } from '../../apiserver/wire/subprotocols.ts'
 import { needsAdmin, rejectUnlessAdmin, type AccessControl } from './access.ts'
 import { Arguments } from './arguments.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
@@ -36,9 +37,6 @@ export interface Controlled extends DashboardTarget {
     options: { readonly strict: boolean; readonly onWarning: (message: string) => void },
   ): Promise<readonly KubeObject[]>
   dump(resource?: string): Promise<readonly KubeObject[]>
-  handle(request: KubeRequest): Promise<KubeResponse>
-  /** Handles a request without the journal, faults and authorization. */
-  handleUnseen(request: KubeRequest): Promise<KubeResponse>
   /** A second API server on the same storage. After a reset, this is a new server. */
   readonly replica: Controlled
   /** Calls `listener` when the server closes. Returns an unsubscribe function. */
@@ -85,7 +83,10 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
         return text(400, messageOf(error))
       }
       const headers = { 'content-type': 'application/jsonl', 'cache-control': 'no-store' }
-      return { status: 200, headers, body: streamEvents(server) }
+      // A host uses `webSocket` only if the request is a handshake.
+      const [protocol] = offeredProtocols(request.headers)
+      const webSocket = { protocol, messageType: 'text', receive: () => {} } as const
+      return { status: 200, headers, body: streamEvents(server), webSocket }
     }
     const operation = Object.hasOwn(operations, name) ? operations[name]! : undefined
     if (operation === undefined) return text(404, `no such control operation: ${name}`)

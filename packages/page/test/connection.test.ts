@@ -1,0 +1,101 @@
+// The dashboard's connection to its server, in Chromium: many tabs, outages, and the traces that it leaves.
+import { describe, expect, it } from 'vitest'
+import { type Dashboard, openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { post, SECRETS } from './servers.ts'
+
+const hasBrowser = await setUpBrowser()
+
+/** Opens the table of Secrets, which watches them. */
+async function openSecrets(url: string): Promise<Dashboard> {
+  const dashboard = await openDashboard(url, { hash: 'objects' })
+  await dashboard.page.getByLabel('Resource').selectOption('secrets')
+  return dashboard
+}
+
+describe.skipIf(!hasBrowser)('the connection', () => {
+  it("keeps ten visible tabs up to date, and counts only a client's watch", async () => {
+    const { url, server } = await startServer()
+    const tabs: Dashboard[] = []
+    while (tabs.length < 10) tabs.push(await openSecrets(url))
+    await post(server, SECRETS, { metadata: { name: 'everywhere' } })
+    for (const { page, row } of tabs) {
+      expect(await page.evaluate('document.visibilityState')).toBe('visible')
+      await row('everywhere').waitFor()
+    }
+    const secretWatchers = (): number => server.control.caches().find((c) => c.resource === 'secrets')!.watchers
+    await expect.poll(secretWatchers, POLL).toBeGreaterThanOrEqual(10)
+    expect(await server.control.state()).toMatchObject({ watches: 0 })
+    await server.fetch(`${SECRETS}?watch=true`)
+    for (const { page } of tabs) await page.locator('header dt:text-is("client watches") + dd:text-is("1")').waitFor()
+  })
+
+  it('streams over HTTP if a WebSocket cannot connect', async () => {
+    const { url, server } = await startServer()
+    const { page, row } = await openSecrets(url)
+    // The server refuses to upgrade this path, as a proxy without WebSocket support would refuse any.
+    await page.addInitScript(
+      `WebSocket = class extends WebSocket { constructor(url) { super(new URL('/version', url)) } }`,
+    )
+    await page.reload()
+    await page.getByLabel('Resource').selectOption('secrets')
+    await page.getByText('caches fresh').waitFor()
+    await post(server, SECRETS, { metadata: { name: 'later' } })
+    await row('later').waitFor()
+  })
+
+  it.each([
+    ['Objects', 'Resource'],
+    ['Lab', 'Scenario'],
+  ])('loads the tab %s after an outage during which it was first opened', async (tab, label) => {
+    const { url, server } = await startServer()
+    const { page, openTab } = await openDashboard(url)
+    const end = server.control.outage()
+    await openTab(tab)
+    await page.getByText('This tab will load when the server is back.').waitFor()
+    await end()
+    await page.getByRole('combobox', { name: label }).waitFor()
+    expect(await page.getByRole('alert').count()).toBe(0)
+  })
+
+  it("offers a reload if a tab's file is gone, as after an upgrade", async () => {
+    const { page, button, openTab } = await openDashboard((await startServer()).url)
+    await page.route(/assets\/lab-/, (route) => route.fulfill({ status: 404 }), { times: 1 })
+    await openTab('Lab')
+    await button('Reload the page').click()
+    await button('Run').waitFor()
+  })
+
+  it('removes the error of an action when the server is back', async () => {
+    const { url, server } = await startServer()
+    const { page, button } = await openDashboard(url)
+    const end = server.control.outage()
+    await page.getByText('no connection to the server').waitFor()
+    await button('Freeze all').click()
+    await page.getByRole('alert').getByText('The server did not respond.').waitFor()
+    await end()
+    await page.getByText('caches fresh').waitFor()
+    expect(await page.getByRole('alert').count()).toBe(0)
+  })
+
+  it("leaves faults to the user's client while it sends sample requests", async () => {
+    const { url, server } = await startServer()
+    const { button } = await openDashboard(url)
+    server.control.failNext({ status: 503 })
+    await button('Send sample requests').click()
+    await expect.poll(() => server.journal.reads().length, POLL).toBeGreaterThan(3)
+    expect(server.journal.entries().filter(({ status }) => status >= 400)).toEqual([])
+    expect((await server.fetch(SECRETS)).status).toBe(503)
+  })
+
+  it('goes back and forward through the tabs', async () => {
+    const { page, openTab } = await openDashboard((await startServer()).url)
+    const selected = (name: string): Promise<void> => page.getByRole('tab', { name, selected: true }).waitFor()
+    for (const tab of ['Lab', 'Journal', 'Journal']) await openTab(tab)
+    await page.goBack()
+    await selected('Lab')
+    await page.goBack()
+    await selected('Caches')
+    await page.goForward()
+    await selected('Lab')
+  })
+})
