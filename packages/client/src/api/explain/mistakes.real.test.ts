@@ -14,7 +14,6 @@ import {
   waitForCondition,
   waitForDeletion,
   waitForRollout,
-  withFinalizer,
 } from '../../index.ts'
 import { deployment as baseDeployment } from '../../../../../test/support/objects.ts'
 
