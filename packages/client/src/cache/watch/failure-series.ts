@@ -38,7 +38,7 @@ export class FailureSeries {
       case 'closed':
         return this.#onWatchEnded(event.isRoutine)
       case 'failed':
-        return this.#onFailed(event.error)
+        return this.#onFailed(event.error, event.isLasting)
     }
   }
 
@@ -64,12 +64,12 @@ export class FailureSeries {
     if (isRoutine || this.#openMs >= HEALTHY_MS || version !== this.#store.resourceVersion) this.reset()
   }
 
-  #onFailed(error: unknown): void {
+  #onFailed(error: unknown, isOld = false): void {
     // A request that timed out has been failing for a long time, unless a deadline has only ended an open watch.
     const hasTimedOut = !this.#opened && fieldsOf(error).name === 'TimeoutError'
     this.#onWatchEnded(false)
     this.#openMs = 0
-    const isLasting = ++this.#count >= WARN_AFTER_FAILURES || isPermanent(error)
+    const isLasting = ++this.#count >= WARN_AFTER_FAILURES || isOld || isPermanent(error)
     this.#problem = hasTimedOut ? 'timeout' : isLasting ? 'error' : undefined
   }
 }
