@@ -2,7 +2,7 @@
 // the visitor's browser (`--out` says where it goes). With `--if-changed` only when its sources are newer than what is built.
 import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { build, type InlineConfig } from 'vite'
+import { build, type InlineConfig, type Plugin } from 'vite'
 import { readOptions } from '../../scripts/options.ts'
 
 const root = import.meta.dirname
@@ -41,6 +41,7 @@ function configOf(mode: 'served' | 'site', outDir: string): InlineConfig {
     // Wherever it is put.
     base: './',
     logLevel: 'warn',
+    plugins: [workerAsChunk(), mode === 'served' && withoutUnusedServerParts()],
     resolve: {
       conditions: ['@freshread/source', 'browser', 'module', 'import', 'default'],
       // client-node's index brings processes, sockets and files. Its generated classes need only what browsers have, too.
@@ -57,15 +58,48 @@ function configOf(mode: 'served' | 'site', outDir: string): InlineConfig {
     build: {
       outDir,
       // What is loaded when it is asked for may be large: client-node, and a whole API server.
-      chunkSizeWarningLimit: mode === 'site' ? 2500 : 1000,
+      chunkSizeWarningLimit: 2500,
       emptyOutDir: true,
       cssCodeSplit: false,
       target: 'es2022',
-      modulePreload: { polyfill: false },
+      // Preloading needs a document, which the lab's worker lacks.
+      modulePreload: false,
       reportCompressedSize: false,
       // What is built in is copied with it, and wants its notice to be.
       license: { fileName: 'licenses.md' },
     },
+  }
+}
+
+/**
+ * Builds `./file.ts?worker&url` as an entry point of the page's own bundle. Vite would build a second bundle, which would
+ * repeat the client's code and whose libraries would be missing from licenses.md.
+ */
+function workerAsChunk(): Plugin {
+  const PREFIX = '\0worker-url:'
+  return {
+    name: 'worker-as-chunk',
+    enforce: 'pre',
+    resolveId(source, importer) {
+      const [, file] = /^(.*)\.ts\?worker&url$/.exec(source) ?? []
+      return file === undefined ? undefined : PREFIX + resolve(dirname(importer!), file)
+    },
+    load(id) {
+      if (!id.startsWith(PREFIX)) return undefined
+      const reference = this.emitFile({ type: 'chunk', id: `${id.slice(PREFIX.length)}.ts` })
+      return `export default import.meta.ROLLUP_FILE_URL_${reference}`
+    },
+  }
+}
+
+/** Leaves out two large parts that a server loads on demand. Only the playground's server needs them. */
+function withoutUnusedServerParts(): Plugin {
+  const unused = /mock-server\/(src\/cluster\/index\.ts|data\/openapi\.json)$/
+  const code = `throw new Error("The lab's server has no simulated cluster and no OpenAPI documents")`
+  return {
+    name: 'without-unused-server-parts',
+    enforce: 'pre',
+    load: (id) => (unused.test(id) ? { code, moduleType: 'js' } : undefined),
   }
 }
 

@@ -26,11 +26,6 @@ export class Cluster {
     return info
   }
 
-  /** Sends a request to a second API server that shares the same storage. */
-  replica(path: string, init?: RequestInit): Promise<Response> {
-    return this.fetch(`/_freshread/replica${path}`, init)
-  }
-
   /** Runs a control operation. Rejects with the server's error message if it fails. */
   async control(operation: string, args: Readonly<Record<string, unknown>> = {}): Promise<void> {
     const headers = { 'content-type': 'application/json' }
@@ -74,10 +69,9 @@ export class Cluster {
   }
 }
 
-/** Routes an API request, to the server or its replica, through the control route that adds the admin's token. */
+/** Routes an API request through the control route that adds the admin's token. */
 function asAdmin(path: string): string {
-  const [, replica = '', rest = ''] = /^(\/_freshread\/replica)?(.*)$/s.exec(path)!
-  return rest.startsWith('/_freshread/') ? path : `${replica}/_freshread/dashboard/admin${rest}`
+  return path.startsWith('/_freshread/') ? path : `/_freshread/dashboard/admin${path}`
 }
 
 /** Returns a successful response. Otherwise, throws an Error with the Status message or the body. */

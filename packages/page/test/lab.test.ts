@@ -1,10 +1,16 @@
 // The Lab tab, in Chromium.
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { openDashboard, setUpBrowser, startServer, TIMEOUT_MS } from './dashboard.ts'
-import { startKind } from './servers.ts'
+import { CLIENT_VARIABLES, SCENARIOS } from '../src/lab/scenarios.ts'
+import { clippedContent } from './clipped-content.ts'
+import { type Dashboard, openDashboard, setUpBrowser, startServer } from './dashboard.ts'
+import { post, SECRETS, startKind } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
+
+const MAPS = '/api/v1/namespaces/default/configmaps'
+const PLAIN = 'Without a session'
+const SESSION = 'With a session'
 
 /** Returns the URL fragment of a lab scenario with changed settings. */
 const labLink = (scenario: string, changes: object): string =>
@@ -20,99 +26,229 @@ async function labResponses(page: Page, side: string): Promise<string[]> {
   return texts.map((text) => text.match(/^\w+|stale/g)!.join(' '))
 }
 
-describe.skipIf(!hasBrowser)('lab', () => {
+/** Opens a link on a new server. */
+const openLab = async (hash: string): Promise<Dashboard> => openDashboard((await startServer()).url, { hash })
+
+/** Opens this code, without timed controls. */
+const openCode = (code: string, client = 'fetch'): Promise<Dashboard> =>
+  openLab(labLink(`write-then-list/${client}`, { code, meanwhile: '' }))
+
+/** Runs the shown experiment to its end. */
+async function run({ button }: Dashboard): Promise<void> {
+  await button('Run').click()
+  await button('Run').waitFor()
+}
+
+describe.skipIf(!hasBrowser)('scenarios', () => {
   it('opens with a scenario that shows a stale list, and a 504 that is retried', async () => {
-    const { url } = await startServer()
-    const { page, button } = await openDashboard(url, { hash: 'lab' })
-    // Hold the thaw until the 504, because its timer could fire too early on a busy machine.
-    const timedOut = page.waitForResponse((response) => response.status() === 504)
-    await page.route(/\/thaw/, (route) => timedOut.then(() => route.continue()))
-    await button('Run').click()
-    await page.getByRole('region', { name: 'With a session' }).getByText('found ["settings"]').waitFor()
-    await button('Run').waitFor()
+    const lab = await openLab('lab')
+    const { page } = lab
+    await run(lab)
     expect(await page.getByRole('combobox', { name: 'Scenario' }).inputValue()).toBe('timeout-then-retry')
-    expect(await labResponses(page, 'Without a session')).toEqual(['201', '200 stale'])
-    expect(await labResponses(page, 'With a session')).toEqual(['201', '504', '200'])
+    expect(await labResponses(page, PLAIN)).toEqual(['201', '200 stale'])
+    expect(await labResponses(page, SESSION)).toEqual(['201', '504', '200'])
   })
 
-  it('runs the same code side by side, with and without a session', async () => {
-    const { url, server } = await startServer({ tuning: { blockTimeout: TIMEOUT_MS } })
-    const { page, button, followLink, violations } = await openDashboard(url)
-    // The test thaws the cache, because a timer could fire before the side without a session has read.
-    await followLink(labLink('write-then-list/axios', { meanwhile: '0 freeze?resource=configmaps' }))
-    await page.getByText('This code came from a link').waitFor()
-    await button('Run').click()
-    await page.getByRole('region', { name: 'Without a session' }).getByText('found []').waitFor()
-    server.control.thaw({ resource: 'configmaps' })
-    await page.getByRole('region', { name: 'With a session' }).getByText('found ["settings"]').waitFor()
-    await button('Run').waitFor()
-    expect(await violations('#panel')).toEqual([])
+  it.each(Object.keys(CLIENT_VARIABLES))('runs the same %s code with and without a session', async (client) => {
+    const lab = await openLab(`lab/write-then-list/${client}`)
+    await run(lab)
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['found []'])
+    expect(await loggedLines(lab.page, SESSION)).toEqual(['found ["settings"]'])
+    expect(await lab.violations('#panel')).toEqual([])
   })
 
-  it('runs client-node against two API servers in turn', async () => {
-    const { url, server } = await startServer({ tuning: { blockTimeout: TIMEOUT_MS } })
-    const { page, button, followLink } = await openDashboard(url, { hash: 'lab' })
-    await page.getByRole('textbox', { name: 'Timed controls' }).waitFor()
-    // The test thaws the replica, because a timer could fire before the side without a session has read.
-    await followLink(labLink('replicas/client-node', { meanwhile: '0 replica freeze?resource=configmaps' }))
+  it('runs against two API servers in turn, where the browser is anonymous', async () => {
+    const meanwhile = '0 replica freeze?resource=configmaps\n2 replica thaw?resource=configmaps'
+    const lab = await openDashboard((await startKind()).url, { hash: labLink('replicas/client-node', { meanwhile }) })
+    const { page } = lab
     await page.getByText('This code came from a link').waitFor()
-    await button('Run').click()
-    await page.getByRole('region', { name: 'Without a session' }).getByText('read 4').waitFor()
-    expect(await loggedLines(page, 'Without a session')).toEqual([
+    await run(lab)
+    expect(await loggedLines(page, PLAIN)).toEqual([
       'read 1 []',
       'read 2 ["settings"]',
       'read 3 []',
       'read 4 ["settings"]',
     ])
-    await server.fetch('/_freshread/replica/_freshread/thaw?resource=configmaps', { method: 'POST' })
-    await page.getByRole('region', { name: 'With a session' }).getByText('read 4').waitFor()
-    expect(await loggedLines(page, 'With a session')).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
-    await button('Run').waitFor()
-    expect(await labResponses(page, 'Without a session')).toEqual(['201', '200 stale', '200', '200 stale', '200'])
+    expect(await loggedLines(page, SESSION)).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
+    expect(await labResponses(page, PLAIN)).toEqual(['201', '200 stale', '200', '200 stale', '200'])
   })
 
-  it('plays the schedule of a link on each side, and leaves the caches as they were', async () => {
-    const { url, server } = await startServer()
-    const { page, button, followLink } = await openDashboard(url, { hash: 'lab' })
-    await page.getByRole('textbox', { name: 'Timed controls' }).waitFor()
-    await followLink(labLink('controller/fetch', { schedule: '2 stale, 3 unavailable', meanwhile: '' }))
+  it('plays the schedule of a link on each side', async () => {
+    const lab = await openLab('lab')
+    const { page, followLink } = lab
     const schedule = page.getByRole('textbox', { name: 'Schedule' })
-    await page.waitForFunction(() =>
-      [...document.querySelectorAll<HTMLInputElement>('input, textarea')].some(
-        ({ value }) => value === '2 stale, 3 unavailable',
-      ),
-    )
-    await schedule.fill('2 stale')
-    // Only the session pins a list. Thawing then, instead of on a timer, keeps the other side stale at any speed.
-    const pinnedList = page.waitForRequest(/lab-session\/pods\?.*resourceVersion=[1-9]/)
-    await button('Run').click()
-    await pinnedList
-    server.control.thaw()
-    await page.getByRole('region', { name: 'With a session' }).getByText('pod exists').waitFor()
-    expect(await loggedLines(page, 'With a session')).toEqual(['schedule: 2 stale', 'created a pod', 'pod exists'])
-    expect(await loggedLines(page, 'Without a session')).toEqual([
-      'schedule: 2 stale',
-      'created a pod',
-      'created a pod',
-    ])
-    await button('Run').waitFor()
-    expect(await labResponses(page, 'Without a session')).toEqual(['200', '201', '200 stale', '201'])
+    await schedule.waitFor()
+    await followLink(labLink('controller/fetch', { meanwhile: '3 thaw' }))
+    await page.getByText('This code came from a link').waitFor()
+    await run(lab)
+    expect(await loggedLines(page, SESSION)).toEqual(['schedule: 2 stale', 'created a pod', 'pod exists'])
+    expect(await loggedLines(page, PLAIN)).toEqual(['schedule: 2 stale', 'created a pod', 'created a pod'])
+    expect(await labResponses(page, PLAIN)).toEqual(['200', '201', '200 stale', '201'])
     // The crash restarts the code.
     await schedule.fill('2 crash')
-    await button('Run').click()
-    await page.getByRole('region', { name: 'Without a session' }).getByText('pod exists').waitFor()
-    expect(await loggedLines(page, 'Without a session')).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
-    await button('Run').waitFor()
-    expect(await server.control.state()).toMatchObject({ frozen: false })
+    await run(lab)
+    expect(await loggedLines(page, PLAIN)).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
+  })
+})
+
+describe.skipIf(!hasBrowser)("the user's server", () => {
+  it('keeps its objects, watches, faults, latency and freeze through every scenario', async () => {
+    const { url, server } = await startServer()
+    const watch = await fetch(`${url}${MAPS}?watch=true`)
+    const events = watch.body!.pipeThrough(new TextDecoderStream()).getReader()
+    server.control.freeze({ resource: 'secrets' })
+    server.control.latency(5, { resource: 'secrets' })
+    server.control.failNext({ status: 503, match: { verb: 'list' } })
+    const faults = async (): Promise<unknown> => (await server.fetch('/_freshread/dashboard/faults')).json()
+    const faultsBefore = await faults()
+    const lab = await openDashboard(url, { hash: 'lab' })
+    for (const name of Object.keys(SCENARIOS)) {
+      await lab.page.getByRole('combobox', { name: 'Scenario' }).selectOption(name)
+      await lab.button('Run').click()
+      await lab.page.locator('.lab .sent').first().waitFor()
+      await post(server, MAPS, { metadata: { name } })
+      await lab.button('Run').waitFor()
+      expect(await lab.page.getByRole('alert').allTextContents()).toEqual([])
+      expect((await events.read()).value).toContain(`"name":"${name}"`)
+    }
+    await events.cancel()
+    const maps = (await server.dump('configmaps')).map(({ metadata }) => metadata.name)
+    expect(maps).toEqual(expect.arrayContaining(Object.keys(SCENARIOS)))
+    expect(server.journal.entries().map(({ verb }) => verb)).toEqual([
+      'watch',
+      ...Object.keys(SCENARIOS).map(() => 'create'),
+    ])
+    expect(await faults()).toEqual(faultsBefore)
+    expect(await server.control.state()).toMatchObject({ resources: { secrets: { frozen: true } } })
   })
 
-  it('runs the lab as the admin, on both replicas', async () => {
-    const { url } = await startKind()
-    const { page, button, followLink } = await openDashboard(url)
-    await followLink(labLink('replicas/fetch', { meanwhile: '0 replica lag?ms=0' }))
+  it('is unchanged after a reload during a run', async () => {
+    const { url, server } = await startServer()
+    const { page, button } = await openDashboard(url, {
+      hash: labLink('write-then-list/axios', { meanwhile: '0 freeze' }),
+    })
+    const before = await server.control.state()
     await button('Run').click()
-    await page.getByRole('region', { name: 'With a session' }).getByText('read 4').waitFor()
-    expect(await loggedLines(page, 'With a session')).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
+    await page.getByText('found []').waitFor()
+    await page.reload()
+    expect(await server.control.state()).toEqual(before)
+  })
+
+  it.each([
+    [`await fetch('${SECRETS}')`, 'The lab has no network'],
+    [`const request = new XMLHttpRequest(); request.open('GET', '${SECRETS}', false); request.send()`, 'error: '],
+  ])('is out of reach of %s', async (code, message) => {
+    const { url, server } = await startServer()
+    const lab = await openDashboard(url, { hash: labLink('write-then-list/axios', { code }) })
+    await run(lab)
+    expect(await loggedLines(lab.page, PLAIN)).toEqual([expect.stringContaining(message)])
+    expect(server.journal.entries()).toEqual([])
+  })
+})
+
+describe.skipIf(!hasBrowser)('a run', () => {
+  it.each([
+    'while (true);',
+    'while (true) await fetch(maps)',
+    'while (true) console.log(1)',
+    'await new Promise(() => {})',
+  ])('can be stopped in %s', async (loop) => {
+    const { page, button } = await openCode(`console.log('begun'); ${loop}`)
+    await button('Run').click()
+    await page.getByText('begun', { exact: true }).first().waitFor()
+    await button('Stop').click()
+    await page.getByRole('alert').getByText('Stopped.').waitFor()
     await button('Run').waitFor()
+    expect((await loggedLines(page, PLAIN))[0]).toBe('begun')
+  })
+
+  it('prints errors and values that JSON cannot hold', async () => {
+    const lab = await openCode(`console.error('bad', new Error('first'))
+console.warn({ cause: new TypeError('second') }, undefined, 1n, new Set([1]))
+const cycle = {}; cycle.self = cycle; console.log(cycle)
+throw 'third'`)
+    await run(lab)
+    expect(await loggedLines(lab.page, PLAIN)).toEqual([
+      'error: bad first',
+      '{"cause":"second"} undefined 1 [1]',
+      '[an object that contains itself]',
+      'error: third',
+    ])
+  })
+
+  it('says when it leaves out lines', async () => {
+    const lab = await openCode('for (let i = 0; i < 1000; i++) console.log(i)')
+    await run(lab)
+    expect((await loggedLines(lab.page, PLAIN)).slice(499)).toEqual(['499', 'Only the first 500 lines are shown.'])
+  })
+
+  it.each([
+    [{ meanwhile: '0 freeze\n0.1 thwa' }, '“0.1 thwa”: no such control operation: thwa'],
+    [{ meanwhile: 'thaw' }, '“thaw”: expected seconds and a control route'],
+    [{ schedule: '2 stael' }, 'stael'],
+    [{ code: 'await (' }, 'Unexpected token'],
+    [{ code: "Promise.reject(new Error('unhandled')); await until(2)" }, 'unhandled'],
+    [{ code: "setTimeout(() => { throw new Error('uncaught') }); await until(2)" }, 'uncaught'],
+  ])('ends with the reason for %j', async (changes, message) => {
+    const lab = await openLab(labLink('write-then-list/fetch', changes))
+    await run(lab)
+    expect(await lab.page.getByRole('alert').textContent()).toContain(message)
+  })
+
+  it('leaves no transcript behind for another scenario, client or run', async () => {
+    const lab = await openCode("console.log('old')")
+    const { page } = lab
+    const choose = (name: string, value: string) => () => page.getByRole('combobox', { name }).selectOption(value)
+    const runInvalid = async (): Promise<void> => {
+      await page.getByRole('textbox', { name: 'Schedule' }).fill('nonsense')
+      await run(lab)
+      await page.getByRole('textbox', { name: 'Schedule' }).fill('')
+    }
+    for (const change of [runInvalid, choose('Client', 'axios'), choose('Scenario', 'herd')]) {
+      await run(lab)
+      expect(await loggedLines(page, PLAIN)).toEqual(['old'])
+      await change()
+      expect(await loggedLines(page, PLAIN)).toEqual([])
+    }
+  })
+})
+
+describe.skipIf(!hasBrowser)('edits and links', () => {
+  it('keeps an edit through changes of the tab, client and scenario, and copies it in the link', async () => {
+    const { page, button, openTab } = await openLab('lab/write-then-list/axios')
+    const code = page.getByRole('textbox', { name: 'Code' })
+    const edit = "console.log('50% / ü')"
+    await code.fill(edit)
+    await page.getByRole('textbox', { name: 'Schedule' }).fill('2 stale')
+    await openTab('Lab')
+    await openTab('Journal')
+    await openTab('Lab')
+    await page.getByRole('combobox', { name: 'Client' }).selectOption('fetch')
+    await page.getByRole('combobox', { name: 'Scenario' }).selectOption('herd')
+    await code.getByText('fetch').waitFor()
+    await page.getByRole('combobox', { name: 'Scenario' }).selectOption('write-then-list')
+    await code.getByText(edit).waitFor()
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await button('Copy link').click()
+    await page.getByText('The link includes').waitFor()
+    const link = await page.evaluate(() => navigator.clipboard.readText())
+    expect(link).toBe(page.url())
+    await page.goto('about:blank')
+    await page.goto(link)
+    await code.getByText(edit).waitFor()
+    expect(await page.getByRole('textbox', { name: 'Schedule' }).inputValue()).toBe('2 stale')
+    await button('Discard edits').click()
+    await code.getByText('await fetch(maps, json').waitFor()
+  })
+
+  it('says that a link is cut, also on a phone', async () => {
+    const hash = labLink('controller/fetch', { code: 'console.log(1)' }).slice(0, -5)
+    const { page, violations } = await openDashboard((await startServer()).url, {
+      hash,
+      viewport: { width: 390, height: 844 },
+    })
+    await page.getByRole('alert').getByText('This link is cut off').waitFor()
+    expect(await page.evaluate(clippedContent)).toEqual([])
+    expect(await violations('#panel')).toEqual([])
   })
 })

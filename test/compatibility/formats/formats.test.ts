@@ -80,6 +80,7 @@ describe('lab links', () => {
     ({ link, opens }) => {
       const opened = fromLink(link)
       expect(opened).toMatchObject(opens)
+      expect(opened.linkError).toBeUndefined()
       expect(toLink(opened)).toMatch(/^\/v1\//)
       expect(fromLink(toLink(opened))).toEqual(opened)
     },
@@ -87,6 +88,13 @@ describe('lab links', () => {
 
   it.each(['/v1//fetch', '/unknown/fetch/%7B%7D'])('without a known scenario keep their default: %s', (link) => {
     expect(fromLink(link).scenario).toBe('write-then-list')
+  })
+
+  it('that are cut show an error, unless the rest is a whole link', () => {
+    const link = toLink({ ...fromLink('/controller/fetch'), code: "log('ü')" })
+    const prefixes = Array.from(link, (_, length) => link.slice(0, length))
+    const whole = ['', '/', '/v1', '/v1/', '/v1/controller', '/v1/controller/', '/v1/controller/fetch']
+    expect(prefixes.filter((prefix) => fromLink(prefix).linkError === undefined)).toEqual(whole)
   })
 
   it('of a later format show an error', () => {

@@ -1,5 +1,4 @@
-import { CLIENTS, type Client } from './clients.ts'
-import { SCENARIOS, type Experiment } from './scenarios.ts'
+import { CLIENT_VARIABLES, SCENARIOS, type Client, type Experiment } from './scenarios.ts'
 
 /** The lab's current experiment, and the scenario that it is based on. */
 export interface Shown extends Experiment {
@@ -10,6 +9,7 @@ export interface Shown extends Experiment {
 
 /** Links without a format version are version 1. */
 const FORMAT_VERSION = '1'
+const DAMAGED = 'This link is cut off or damaged, so parts of it are replaced with defaults. Copy the whole link again.'
 
 /** Returns a scenario's unmodified experiment for a client. */
 export function shownOf(scenario: string, client: Client): Shown {
@@ -30,7 +30,7 @@ export function toLink(shown: Shown): string {
   return `/v${FORMAT_VERSION}/${scenario}/${client}${lines}`
 }
 
-/** Decodes the result of {@link toLink}. Invalid parts fall back to their defaults. */
+/** Decodes the result of {@link toLink}. Invalid parts fall back to their defaults, and set `linkError`. */
 export function fromLink(link: string): Shown {
   const [marker = '', version = FORMAT_VERSION] = /^\/v(\d+)(?=\/|$)/.exec(link) ?? []
   if (version !== FORMAT_VERSION) {
@@ -40,16 +40,18 @@ export function fromLink(link: string): Shown {
   // A stored link's edits must keep applying to the same scenario, whichever is first in the list.
   const fallback = link === '' ? Object.keys(SCENARIOS)[0]! : 'write-then-list'
   const known = Object.hasOwn(SCENARIOS, scenario) ? scenario : fallback
-  const given = shownOf(known, Object.hasOwn(CLIENTS, client) ? (client as Client) : 'axios')
+  const given = shownOf(known, Object.hasOwn(CLIENT_VARIABLES, client) ? (client as Client) : 'axios')
+  const isRecognized = (scenario === '' || scenario === given.scenario) && (client === '' || client === given.client)
   try {
     const { code, meanwhile, schedule } = JSON.parse(decodeURIComponent(changed ?? '{}')) as Record<string, unknown>
     return {
       ...given,
+      ...(!isRecognized && { linkError: DAMAGED }),
       ...(typeof code === 'string' && { code }),
       ...(typeof meanwhile === 'string' && { meanwhile }),
       ...(typeof schedule === 'string' && { schedule }),
     }
   } catch {
-    return given
+    return { ...given, linkError: DAMAGED }
   }
 }

@@ -1,4 +1,7 @@
-import type { Client } from './clients.ts'
+/** The lab's clients by package name, each with its variable in the experiment's code. */
+export const CLIENT_VARIABLES = { axios: 'axios', fetch: 'fetch', 'client-node': 'core' } as const
+
+export type Client = keyof typeof CLIENT_VARIABLES
 
 /** Code that the lab runs twice: without and with a session. */
 export interface Experiment {

@@ -11,11 +11,14 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 }
 
+// Framing is forbidden to prevent clickjacking. The dashboard's editor needs inline styles, and its Lab page needs
+// `eval` to run the client code that the user enters there.
+const POLICY =
+  "default-src 'self'; script-src 'self' 'unsafe-eval'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'"
+// A worker gets the policy of its script. The lab's worker runs code from links, which must not reach this server.
+const ASSET_POLICY = `${POLICY}; connect-src 'none'`
+
 const HEADERS = {
-  // Framing is forbidden to prevent clickjacking. The dashboard's editor needs inline styles, and its Lab page needs
-  // `eval` to run the client code that the user enters there.
-  'content-security-policy':
-    "default-src 'self'; script-src 'self' 'unsafe-eval'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'",
   'x-content-type-options': 'nosniff',
   'referrer-policy': 'no-referrer',
 }
@@ -38,6 +41,7 @@ export async function respondPage(path: string): Promise<KubeResponse> {
     const isNamedByContent = name !== 'index.html'
     const headers = {
       ...HEADERS,
+      'content-security-policy': isNamedByContent ? ASSET_POLICY : POLICY,
       'content-type': TYPES[extname(name)] ?? 'application/octet-stream',
       'cache-control': isNamedByContent ? 'public, max-age=31536000, immutable' : 'no-cache',
     }
