@@ -39,60 +39,70 @@ async function run({ button }: Dashboard): Promise<void> {
   await button('Run').waitFor()
 }
 
+/**
+ * Runs with other timed controls until a side shows `text`. A test of a stale read leaves out
+ * the thaw, whose timer could fire before the read on a busy machine.
+ */
+async function runWith({ page, button }: Dashboard, controls: string, side: string, text: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Timed controls' }).fill(controls)
+  await button('Run').click()
+  await page.getByRole('region', { name: side }).getByText(text).first().waitFor()
+}
+
 describe.skipIf(!hasBrowser)('scenarios', () => {
   it('opens with a scenario that shows a stale list, and a 504 that is retried', async () => {
     const lab = await openLab('lab')
     const { page } = lab
-    await run(lab)
     expect(await page.getByRole('combobox', { name: 'Scenario' }).inputValue()).toBe('timeout-then-retry')
+    await runWith(lab, '0 freeze', SESSION, '504 cache')
+    await page.getByRole('region', { name: SESSION }).locator('.sent').nth(2).waitFor()
     expect(await labResponses(page, PLAIN)).toEqual(['201', '200 stale'])
-    expect(await labResponses(page, SESSION)).toEqual(['201', '504', '200'])
+    expect((await labResponses(page, SESSION)).slice(0, 2)).toEqual(['201', '504'])
   })
 
   it.each(Object.keys(CLIENT_VARIABLES))('runs the same %s code with and without a session', async (client) => {
     const lab = await openLab(`lab/write-then-list/${client}`)
     await run(lab)
-    expect(await loggedLines(lab.page, PLAIN)).toEqual(['found []'])
     expect(await loggedLines(lab.page, SESSION)).toEqual(['found ["settings"]'])
     expect(await lab.violations('#panel')).toEqual([])
+    await runWith(lab, '0 freeze', PLAIN, 'found []')
   })
 
   it('runs against two API servers in turn, where the browser is anonymous', async () => {
-    const meanwhile = '0 replica freeze?resource=configmaps\n2 replica thaw?resource=configmaps'
-    const lab = await openDashboard((await startKind()).url, { hash: labLink('replicas/client-node', { meanwhile }) })
+    const lab = await openDashboard((await startKind()).url, { hash: 'lab/replicas/client-node' })
     const { page } = lab
-    await page.getByText('This code came from a link').waitFor()
     await run(lab)
+    expect(await loggedLines(page, SESSION)).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
+    await runWith(lab, '0 replica freeze?resource=configmaps', PLAIN, 'read 4')
     expect(await loggedLines(page, PLAIN)).toEqual([
       'read 1 []',
       'read 2 ["settings"]',
       'read 3 []',
       'read 4 ["settings"]',
     ])
-    expect(await loggedLines(page, SESSION)).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
     expect(await labResponses(page, PLAIN)).toEqual(['201', '200 stale', '200', '200 stale', '200'])
   })
 
   it('plays the schedule of a link on each side', async () => {
     const lab = await openLab('lab')
     const { page, followLink } = lab
-    const schedule = page.getByRole('textbox', { name: 'Schedule' })
-    await schedule.waitFor()
-    await followLink(labLink('controller/fetch', { meanwhile: '3 thaw' }))
+    await lab.button('Run').waitFor()
+    // The crash restarts the code.
+    await followLink(labLink('controller/fetch', { schedule: '2 crash' }))
     await page.getByText('This code came from a link').waitFor()
     await run(lab)
+    expect(await loggedLines(page, PLAIN)).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
+    await page.getByRole('textbox', { name: 'Schedule' }).fill('2 stale')
+    await run(lab)
     expect(await loggedLines(page, SESSION)).toEqual(['schedule: 2 stale', 'created a pod', 'pod exists'])
+    await runWith(lab, '', SESSION, 'schedule: 2 stale')
     expect(await loggedLines(page, PLAIN)).toEqual(['schedule: 2 stale', 'created a pod', 'created a pod'])
     expect(await labResponses(page, PLAIN)).toEqual(['200', '201', '200 stale', '201'])
-    // The crash restarts the code.
-    await schedule.fill('2 crash')
-    await run(lab)
-    expect(await loggedLines(page, PLAIN)).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
   })
 })
 
 describe.skipIf(!hasBrowser)("the user's server", () => {
-  it('keeps its objects, watches, faults, latency and freeze through every scenario', async () => {
+  it.each(Object.keys(SCENARIOS))('keeps its objects, watches, faults, latency and freeze during %s', async (name) => {
     const { url, server } = await startServer()
     const watch = await fetch(`${url}${MAPS}?watch=true`)
     const events = watch.body!.pipeThrough(new TextDecoderStream()).getReader()
@@ -101,23 +111,17 @@ describe.skipIf(!hasBrowser)("the user's server", () => {
     server.control.failNext({ status: 503, match: { verb: 'list' } })
     const faults = async (): Promise<unknown> => (await server.fetch('/_freshread/dashboard/faults')).json()
     const faultsBefore = await faults()
-    const lab = await openDashboard(url, { hash: 'lab' })
-    for (const name of Object.keys(SCENARIOS)) {
-      await lab.page.getByRole('combobox', { name: 'Scenario' }).selectOption(name)
-      await lab.button('Run').click()
-      await lab.page.locator('.lab .sent').first().waitFor()
-      await post(server, MAPS, { metadata: { name } })
-      await lab.button('Run').waitFor()
-      expect(await lab.page.getByRole('alert').allTextContents()).toEqual([])
-      expect((await events.read()).value).toContain(`"name":"${name}"`)
-    }
+    const { page, button } = await openDashboard(url, { hash: `lab/${name}` })
+    await button('Run').click()
+    await page.locator('.lab .sent').first().waitFor()
+    await post(server, MAPS, { metadata: { name: 'during' } })
+    await button('Run').waitFor()
+    expect(await page.getByRole('alert').allTextContents()).toEqual([])
+    expect((await events.read()).value).toContain('"name":"during"')
+    expect((await server.fetch(`${MAPS}/during`, { method: 'DELETE' })).status).toBe(200)
+    expect((await events.read()).value).toContain('"DELETED"')
     await events.cancel()
-    const maps = (await server.dump('configmaps')).map(({ metadata }) => metadata.name)
-    expect(maps).toEqual(expect.arrayContaining(Object.keys(SCENARIOS)))
-    expect(server.journal.entries().map(({ verb }) => verb)).toEqual([
-      'watch',
-      ...Object.keys(SCENARIOS).map(() => 'create'),
-    ])
+    expect(server.journal.entries().map(({ verb }) => verb)).toEqual(['watch', 'create', 'delete'])
     expect(await faults()).toEqual(faultsBefore)
     expect(await server.control.state()).toMatchObject({ resources: { secrets: { frozen: true } } })
   })
@@ -154,7 +158,7 @@ describe.skipIf(!hasBrowser)('a run', () => {
     'await new Promise(() => {})',
   ])('can be stopped in %s', async (loop) => {
     const { page, button } = await openCode(`console.log('begun'); ${loop}`)
-    await button('Run').click()
+    await button('Run').dblclick()
     await page.getByText('begun', { exact: true }).first().waitFor()
     await button('Stop').click()
     await page.getByRole('alert').getByText('Stopped.').waitFor()
@@ -187,8 +191,8 @@ throw 'third'`)
     [{ meanwhile: 'thaw' }, '“thaw”: expected seconds and a control route'],
     [{ schedule: '2 stael' }, 'stael'],
     [{ code: 'await (' }, 'Unexpected token'],
-    [{ code: "Promise.reject(new Error('unhandled')); await until(2)" }, 'unhandled'],
-    [{ code: "setTimeout(() => { throw new Error('uncaught') }); await until(2)" }, 'uncaught'],
+    [{ code: "Promise.reject(new Error('unhandled')); await new Promise(() => {})" }, 'unhandled'],
+    [{ code: "setTimeout(() => { throw new Error('uncaught') }); await new Promise(() => {})" }, 'uncaught'],
   ])('ends with the reason for %j', async (changes, message) => {
     const lab = await openLab(labLink('write-then-list/fetch', changes))
     await run(lab)

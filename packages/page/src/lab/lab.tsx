@@ -29,6 +29,12 @@ export function Lab(): JSX.Element {
   const isRunning = runner.isRunning.value
   const problem = runner.problem.value ?? linkError
   const start = (): void => runner.start(shown.value)
+  const toggle = ({ detail }: MouseEvent): void => {
+    // The second click of a double click must not undo the first.
+    if (detail > 1) return
+    if (isRunning) runner.stop()
+    else start()
+  }
 
   return (
     <div class="panel lab">
@@ -60,27 +66,29 @@ export function Lab(): JSX.Element {
             onInput={(event) => lab.edit({ schedule: event.currentTarget.value })}
           />
         </label>
-        <button type="button" class="primary" onClick={isRunning ? () => runner.stop() : start}>
+        <button type="button" class="primary" onClick={toggle}>
           {isRunning ? 'Stop' : 'Run'}
         </button>
-        <button type="button" disabled={!isChanged(shown.value)} onClick={() => lab.reset()}>
-          Discard edits
-        </button>
         <CopyLink key={lab.fragment} />
+        {isChanged(shown.value) && (
+          <button type="button" onClick={() => lab.reset()}>
+            Discard edits
+          </button>
+        )}
         <p>{isFromLink ? 'This code came from a link. Read it before you run it.' : about}</p>
         {problem !== undefined && <p role="alert">{problem}</p>}
       </div>
       <div class="lines">
         <CodeEditor
           label="Code"
-          hint={`Variables: ${[CLIENT_VARIABLES[client], ...VARIABLES].join(', ')}.`}
+          hint={`Variables: ${[CLIENT_VARIABLES[client], ...VARIABLES].join(', ')}. Each run has its own server.`}
           text={code}
           onChange={(text) => lab.edit({ code: text })}
           onSubmit={start}
         />
         <CodeEditor
           label="Timed controls"
-          hint="One per line: seconds, then a control route, such as 2 thaw. Each run has a new server of its own."
+          hint="One per line: seconds, then a control route, such as 2 thaw."
           text={meanwhile}
           onChange={(text) => lab.edit({ meanwhile: text })}
           onSubmit={start}
@@ -88,7 +96,7 @@ export function Lab(): JSX.Element {
       </div>
       <div class="sides">
         {SIDES.map((side) => (
-          <TranscriptView key={side} side={side} transcripts={runner.transcripts.value} />
+          <TranscriptView key={side} side={side} transcripts={runner.transcripts.value} isRunning={isRunning} />
         ))}
       </div>
     </div>
