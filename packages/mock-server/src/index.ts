@@ -79,6 +79,7 @@ export type { ScheduleActors } from './control/faults/schedule-control.ts'
 export type { ThrottleOptions } from './control/faults/throttle.ts'
 
 // Recorded requests and events.
+export type { EntryDetails, ReportedEntry, RequestVersions } from './control/journal/details.ts'
 export type { KeptBody, KeptExchange } from './control/journal/exchanges.ts'
 export type { ServerEvent } from './control/routes/server-events.ts'
 export type { Journal, JournalEntry } from './control/journal/journal.ts'

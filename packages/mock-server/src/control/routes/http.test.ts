@@ -183,7 +183,9 @@ describe('control over HTTP', () => {
     expect(waits.caches).toContainEqual(expect.objectContaining({ resource: 'secrets', frozen: true, waiting: 1 }))
     kube.control.thaw()
     await late
-    expect((await next()).journal).toMatchObject([{ id: 2, status: 200 }])
+    expect(await next()).toMatchObject({ firstId: 1, journal: [{ id: 2, status: 200 }] })
+    kube.journal.clear()
+    expect(await next()).toMatchObject({ firstId: 3 })
     await kube.close()
     expect(await lines.read()).toMatchObject({ done: true })
   })

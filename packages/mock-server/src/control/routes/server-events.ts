@@ -3,6 +3,8 @@ import { toError } from '@freshread/core/apiserver'
 import type { BodySink, BodyStream } from '../../apiserver/wire/message.ts'
 import type { CacheStatus } from '../cache-status.ts'
 import type { Control, ControlState } from '../control.ts'
+import type { ReportedEntry } from '../journal/details.ts'
+import { reported } from '../journal/entry.ts'
 import type { Journal, JournalEntry } from '../journal/journal.ts'
 
 /**
@@ -16,7 +18,9 @@ export interface ServerEvent {
   /** The status of all caches. Present only if one of them has changed. */
   readonly caches?: readonly CacheStatus[]
   /** Requests that have arrived or completed. */
-  readonly journal?: readonly JournalEntry[]
+  readonly journal?: readonly ReportedEntry[]
+  /** The requests with a lower id have left the journal, because it was cleared or full. */
+  readonly firstId: number
 }
 
 /** The state that a {@link ServerEventStream} reports. */
@@ -43,6 +47,7 @@ export class ServerEventStream implements BodyStream {
   /** The last state that was sent, as JSON. */
   #state = ''
   #caches = ''
+  #firstId = 0
   #lastId = 0
   #pendingEntries: readonly JournalEntry[] = []
   #isFull = false
@@ -98,15 +103,19 @@ export class ServerEventStream implements BodyStream {
     const { clock, control } = this.#sources
     const state = await control.state()
     const caches = control.caches()
-    const journal = this.#changedEntries()
+    const journal = this.#changedEntries().map(reported)
+    const firstId = this.#sources.journal.entries()[0]?.id ?? this.#lastId + 1
     const serialized = { state: JSON.stringify(state), caches: JSON.stringify(caches) }
-    if (serialized.state === this.#state && serialized.caches === this.#caches && journal.length === 0) return undefined
+    const isSame = serialized.state === this.#state && serialized.caches === this.#caches && firstId === this.#firstId
+    if (isSame && journal.length === 0) return undefined
     const event = {
       time: clock.now(),
       state,
+      firstId,
       ...(serialized.caches !== this.#caches && { caches }),
       ...(journal.length > 0 && { journal }),
     }
+    this.#firstId = firstId
     this.#state = serialized.state
     this.#caches = serialized.caches
     return event

@@ -1,0 +1,29 @@
+import type { JournalEntry } from './journal.ts'
+
+/** The versions that a request found at one moment. */
+export interface RequestVersions {
+  /** Milliseconds since the epoch. */
+  readonly time: number
+  /** The storage's revision. Undefined for an external storage, which would have to be asked. */
+  readonly storage: number | undefined
+  /** The resourceVersion of the resource's watch cache, if a freeze or lag was holding it back. */
+  readonly cache: number | undefined
+}
+
+/** The facts with which the dashboard explains a request, in addition to its journal entry. */
+export interface EntryDetails {
+  readonly before: RequestVersions
+  /** The versions at the time of the response. Undefined while the request is pending. */
+  after?: RequestVersions
+  /** True if an injected fault or a schedule replaced the server's response. */
+  isInjected?: boolean
+  /** The response's `Retry-After` header. */
+  retryAfter?: string | undefined
+  /** The id of the earlier request that this one repeats, at the time that its `Retry-After` asked for. */
+  readonly retryOf: number | undefined
+}
+
+/** A journal entry as a `ServerEvent` reports it. */
+export interface ReportedEntry extends JournalEntry {
+  readonly details: EntryDetails
+}
