@@ -1,5 +1,5 @@
-import type { CacheStatus } from '@freshread/mock-server'
 import type { JSX } from 'preact'
+import { CacheBadges } from './caches/cache-badges.tsx'
 import { FaultBadges } from './faults/fault-badges.tsx'
 import { LazyPanel } from './lazy-panel.tsx'
 import { usePage } from './page.ts'
@@ -33,14 +33,13 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
   const { live, problem } = page
   const state = live.state.value
   const caches = live.caches.value
-  const [how, words] = live.isConnected.value ? conditionOf(caches) : ['is-lost', 'no connection to the server']
   const total = (column: 'pending' | 'waiting'): number => caches.reduce((sum, cache) => sum + cache[column], 0)
   const isFrozen = caches.some((cache) => cache.frozen)
   return (
     <header class="head">
       <h1>FreshRead</h1>
       <p class="facts" role="status">
-        <span class={`state ${how}`}>{words}</span>
+        {live.isConnected.value ? <CacheBadges /> : <span class="state is-lost">no connection to the server</span>}
         {live.isConnected.value && <FaultBadges />}
       </p>
       {isFrozen && offersThaw && (
@@ -78,20 +77,6 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
       )}
     </header>
   )
-}
-
-/** Summarizes the worst state of any cache as a CSS class and a label. */
-function conditionOf(caches: readonly CacheStatus[]): readonly [how: string, words: string] {
-  const frozen = caches.filter((cache) => cache.frozen)
-  if (frozen.length > 0) return ['is-frozen', `${namesOf(frozen, caches)} frozen`]
-  const late = caches.filter(({ lagMs }) => lagMs > 0)
-  if (late.length === 0) return ['', 'caches fresh']
-  return ['is-late', `${namesOf(late, caches)} delayed ${Math.max(...late.map(({ lagMs }) => lagMs))} ms`]
-}
-
-function namesOf(some: readonly CacheStatus[], all: readonly CacheStatus[]): string {
-  if (some.length === all.length) return 'all caches'
-  return some.length === 1 ? some[0]!.resource : `${some.length} caches`
 }
 
 interface FactProps {

@@ -1,12 +1,11 @@
 import { delay, systemClock } from '@freshread/core'
-import type { CacheStatus, ControlState, JournalEntry } from '@freshread/mock-server'
+import type { CacheStatus, ControlState, ReportedEntry } from '@freshread/mock-server'
 import { batch, signal, type Signal } from '@preact/signals'
 import type { Cluster } from './cluster.ts'
 import type { DashboardInfo } from './dashboard-routes.ts'
+import { merged } from './journal/merged.ts'
 import { Track } from './timeline/track.ts'
 
-/** The maximum number of journal entries that the dashboard keeps. */
-const KEPT_ENTRIES = 10_000
 const RETRY_MS = 1000
 
 /** The server's live state, as signals. They are updated in one batch, at most ten times a second. */
@@ -17,8 +16,8 @@ export class Live {
   readonly info: Signal<DashboardInfo | undefined> = signal()
   readonly state: Signal<ControlState | undefined> = signal()
   readonly caches: Signal<readonly CacheStatus[]> = signal([])
-  /** All requests, oldest first. The array is replaced whenever a request arrives or completes. */
-  readonly journal: Signal<readonly JournalEntry[]> = signal([])
+  /** The requests in the server's journal, oldest first. The array is replaced whenever a request arrives or completes. */
+  readonly journal: Signal<readonly ReportedEntry[]> = signal([])
   readonly track: Signal<Track> = signal(new Track())
   /** How far the server's clock is ahead of the browser's, in milliseconds. */
   #ahead = 0
@@ -42,7 +41,7 @@ export class Live {
             this.track.value.add(event)
             this.state.value = event.state
             if (event.caches) this.caches.value = event.caches
-            if (event.journal) this.journal.value = merged(this.journal.value, event.journal)
+            this.journal.value = merged(this.journal.value, event)
           })
         }
       } catch (error) {
@@ -60,11 +59,4 @@ export class Live {
     this.track.value = new Track()
     this.journal.value = []
   }
-}
-
-function merged(known: readonly JournalEntry[], updates: readonly JournalEntry[]): readonly JournalEntry[] {
-  const last = known.at(-1)?.id ?? 0
-  const completed = new Map(updates.filter(({ id }) => id <= last).map((entry) => [entry.id, entry]))
-  const before = completed.size === 0 ? known : known.map((entry) => completed.get(entry.id) ?? entry)
-  return [...before, ...updates.filter(({ id }) => id > last)].slice(-KEPT_ENTRIES)
 }

@@ -1,4 +1,4 @@
-import type { JournalEntry } from '@freshread/mock-server'
+import type { ReportedEntry } from '@freshread/mock-server'
 import { signal, type Signal } from '@preact/signals'
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
@@ -13,7 +13,7 @@ export class Page {
   /** The id of the panel that is open. */
   readonly panel: Signal<string> = signal(linkedPanel())
   /** The selected request, shared by the timeline and the journal. */
-  readonly request: Signal<JournalEntry | undefined> = signal()
+  readonly request: Signal<ReportedEntry | undefined> = signal()
   /** The last error message, shown in the header. */
   readonly problem: Signal<string | undefined> = signal()
 

@@ -1,4 +1,4 @@
-import type { JournalEntry } from '@freshread/mock-server'
+import type { JournalEntry, ReportedEntry } from '@freshread/mock-server'
 import { duration } from './ui/format.ts'
 
 /** How a read was served. */
@@ -23,7 +23,7 @@ export const SERVED: Readonly<Record<Exclude<Served, 'pending'>, readonly [name:
   fallback: ['fallback', 'served from storage after the cache timed out'],
   direct: ['direct', 'served without the watch cache or storage, like logs, exec and metrics'],
   late: ['504 timeout', 'the cache did not reach the requested resourceVersion in time'],
-  refused: ['429 retry', 'rejected with Retry-After'],
+  refused: ['429 rejected', 'rejected by a throttle, a fault or a late cache'],
   failed: ['failed', 'failed with another error'],
 }
 
@@ -50,17 +50,30 @@ export function waitLabel({ waitedMs = 0 }: Pick<JournalEntry, 'waitedMs'>): str
 }
 
 /** How a read was served, according to the journal. */
-export function servedOf(entry: JournalEntry): Served {
-  const { status, source, fallback, verb, stale } = entry
+export function servedOf(entry: ReportedEntry): Served {
+  const { status, source, fallback, verb, stale, details } = entry
   if (status === 0) return 'pending'
-  if (status === 504) return 'late'
   if (status === 429) return 'refused'
+  if (details.isInjected) return status < 400 ? 'direct' : 'failed'
+  if (isCacheTimeout(entry)) return 'late'
+  // A cache or storage also serves the fact that an object does not exist.
+  if (status >= 400 && !(status === 404 && source !== undefined)) return 'failed'
   if (fallback === 'true') return 'fallback'
-  if (status >= 500) return 'failed'
   if (stale === true) return 'stale'
   if (waitLabel(entry) !== undefined) return 'waited'
-  if (source !== undefined) return source
-  if (status >= 400) return 'failed'
   // The journal records no source for a watch, which starts from the cache.
-  return verb === 'watch' ? 'cache' : 'direct'
+  return source ?? (verb === 'watch' ? 'cache' : 'direct')
+}
+
+function isCacheTimeout({ verb, status, source, waitedMs, resourceVersion, details }: ReportedEntry): boolean {
+  if (source !== 'cache' || waitedMs === undefined) return false
+  if (verb !== 'watch') return status === 504
+  // A streaming list has the status 200, and reports its 504 in an ERROR event.
+  const { before, after } = details
+  return (after?.cache ?? after?.storage ?? Infinity) < (Number(resourceVersion) || (before.storage ?? 0))
+}
+
+/** The short label of an outcome, as the journal and the legend show it. */
+export function labelOf(served: Served): string {
+  return served === 'pending' ? 'waits' : SERVED[served][0]
 }

@@ -40,6 +40,42 @@ describe.skipIf(!hasBrowser)('caches', () => {
     await expect.poll(() => total('changes held'), POLL).toBe('2')
   })
 
+  it('shows a cache as behind for as long as the server holds changes for it', async () => {
+    const { url, server } = await startServer()
+    server.control.lag(600_000, { resource: 'secrets' })
+    const { row } = await openDashboard(url)
+    const state = (): Promise<string | null> => row('secrets').locator('.state').textContent()
+    expect(await state()).toBe('delayed 600000 ms')
+    await post(server, SECRETS, { metadata: { name: 'a' } })
+    await expect.poll(state, POLL).toBe('behind')
+    expect(await server.control.state()).toMatchObject({ pending: 1 })
+    server.control.lag(0, { resource: 'secrets' })
+    await expect.poll(state, POLL).toBe('fresh')
+    expect(await server.control.state()).toMatchObject({ pending: 0 })
+  })
+
+  it('names the caches in the header whose state differs from the others', async () => {
+    const { url, server } = await startServer()
+    const { control } = server
+    const { page } = await openDashboard(url)
+    const labels = (): Promise<string[]> => page.locator('header .state').allTextContents()
+    control.lag(900, { resource: 'secrets' })
+    await expect.poll(labels, POLL).toEqual(['secrets delayed 900 ms'])
+    control.lag(10)
+    await expect.poll(labels, POLL).toEqual(['all caches delayed 10 ms'])
+    control.lag(900, { resource: 'secrets' })
+    control.freeze({ resource: 'pods' })
+    control.freeze({ resource: 'services' })
+    const others = `${control.caches().length - 3} caches delayed 10 ms`
+    await expect.poll(labels, POLL).toEqual(['secrets delayed 900 ms', 'pods, services frozen', others])
+  })
+
+  it.each(['ConfigMaps', ' configmaps ', 'MAPS config'])('finds a cache with the filter %j', async (text) => {
+    const { page } = await openDashboard((await startServer()).url)
+    await page.getByLabel('Filter caches').fill(text)
+    await expect.poll(() => page.locator('.caches tbody th').allTextContents(), POLL).toEqual(['configmaps'])
+  })
+
   it('explains "changes held" and "waiting reads" in a tooltip each', async () => {
     const { url } = await startServer()
     const { page } = await openDashboard(url)
@@ -126,16 +162,34 @@ describe.skipIf(!hasBrowser)('caches', () => {
 })
 
 describe.skipIf(!hasBrowser)('frozen caches', () => {
-  it('lists frozen caches first, then delayed ones, and keeps the focus on a row that moves', async () => {
+  it('opens with the frozen caches first, and then the delayed ones', async () => {
     const { url, server } = await startKind()
-    const { page, button, openTab } = await openDashboard(url)
-    await openTab('Caches')
     server.control.lag(50, { resource: 'secrets' })
-    await button('Freeze deployments.apps').press('Enter')
-    await page.getByText('deployments.apps frozen').waitFor()
+    server.control.freeze({ resource: 'deployments.apps' })
+    const { page } = await openDashboard(url, { hash: 'caches' })
     const names = async (): Promise<string[]> => (await page.locator('.caches tbody th').allTextContents()).slice(0, 2)
     await expect.poll(names, POLL).toEqual(['deployments.apps', 'secrets'])
-    expect(await page.locator(':focus').getAttribute('aria-label')).toBe('Thaw deployments.apps')
+  })
+
+  it.each([1280, 390])('keeps a button under the pointer through a freeze and a thaw, at %i px', async (width) => {
+    const { url, server } = await startServer()
+    await server.fetch(SECRETS)
+    server.control.freeze({ resource: 'secrets' })
+    const { page, button } = await openDashboard(url, { hash: 'caches', viewport: { width, height: 900 } })
+    const place = (): Promise<unknown> => page.getByRole('button', { name: /^(Freeze|Thaw) services$/ }).boundingBox()
+    const before = await place()
+    // This cache is empty, so only its freeze has put it in the table.
+    await button('Thaw secrets').click()
+    await page.getByText('caches fresh').waitFor()
+    expect(await place()).toEqual(before)
+    await button('Freeze services').click()
+    await button('Thaw services').waitFor()
+    // The legend above the table grows.
+    for (const status of [429, 500]) server.control.failNext({ status })
+    for (let i = 0; i < 3; i++) await server.fetch(`${SECRETS}/a`)
+    await button('storage (1)').waitFor()
+    expect(await place()).toEqual(before)
+    expect(await page.locator(':focus').getAttribute('aria-label')).toBe('Thaw services')
   })
 
   it.each(['Workloads', 'Objects'])('marks the objects that a cache shows in an older state, in %s', async (tab) => {

@@ -37,6 +37,50 @@ describe.skipIf(!hasBrowser)('faults', () => {
     expect(await violations('#panel')).toEqual([])
   })
 
+  it('counts down the injected failures in its status line', async () => {
+    const { url, server } = await startServer()
+    const { page } = await openDashboard(url, { hash: 'faults' })
+    const line = (): Promise<string | null> => page.locator('.said').getByRole('status').textContent()
+    const form = page.getByRole('form', { name: 'Fail requests' })
+    await form.getByLabel('Status').selectOption('429')
+    await form.getByLabel('Times').fill('2')
+    await form.getByRole('button').click()
+    await expect.poll(line, POLL).toBe('The next 2 matching requests will return 429.')
+    expect((await server.fetch(SECRETS)).status).toBe(429)
+    await expect.poll(line, POLL).toBe('The next matching request will return 429.')
+    expect((await server.fetch(SECRETS)).status).toBe(429)
+    await expect.poll(line, POLL).toBe('The injected 429s are used up or removed.')
+    expect((await server.fetch(SECRETS)).status).toBe(200)
+  })
+
+  it.each(['', 'deployments.apps'])('replaces and removes the delay for the resource %j', async (resource) => {
+    const { url, server } = await startServer()
+    const { page } = await openDashboard(url, { hash: 'faults' })
+    const form = page.getByRole('form', { name: 'Add latency' })
+    await form.getByLabel('Resource').selectOption(resource || { label: 'any' })
+    const match = resource === '' ? {} : { resource: 'deployments', group: 'apps' }
+    for (const [ms, line, faults] of [
+      ['500', 'Matching requests take 500 ms longer.', [{ effect: { latencyMs: 500 }, match }]],
+      ['1000', 'Matching requests take 1000 ms longer.', [{ effect: { latencyMs: 1000 }, match }]],
+      ['0', 'Matching requests are not delayed.', []],
+    ] as const) {
+      await form.getByLabel('By').fill(ms)
+      await form.getByRole('button').click()
+      await page.getByText(line).waitFor()
+      expect(await (await server.fetch('/_freshread/dashboard/faults')).json()).toMatchObject(faults)
+    }
+  })
+
+  it('says when another latency rule adds to a delay', async () => {
+    const { url, server } = await startServer()
+    const { page, button } = await openDashboard(url, { hash: 'faults' })
+    server.control.latency(20, { resource: 'pods' })
+    await button('Delay').click()
+    await page.getByText('500 ms longer, plus the delay of the other latency rule').waitFor()
+    server.control.clearFaults()
+    await page.getByText('Matching requests are not delayed.').waitFor()
+  })
+
   it('adds, shows and removes a throttle', async () => {
     const { url, server } = await startServer()
     const { page, violations } = await openDashboard(url, { hash: 'faults' })

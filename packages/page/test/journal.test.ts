@@ -3,7 +3,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
 import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
 import { openWithReads } from './reads.ts'
-import { SECRETS } from './servers.ts'
+import { post, SECRETS } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
 
@@ -37,6 +37,129 @@ describe.skipIf(!hasBrowser)('journal', () => {
     await button('Close the request').click()
     await button('Clear').click()
     await expect.poll(() => server.journal.entries(), POLL).toEqual([])
+  })
+
+  it('opens at its newest request, also after a filter', async () => {
+    const { url, server } = await startServer()
+    for (let index = 1; index <= 200; index++) await server.fetch(`${SECRETS}/name-${index}`)
+    const { page } = await openDashboard(url, { hash: 'journal' })
+    const grid = page.getByRole('grid')
+    const distanceToEnd = (): Promise<number> =>
+      grid.evaluate(({ scrollHeight, clientHeight, scrollTop }) => scrollHeight - clientHeight - scrollTop)
+    await grid.getByText('name-200').waitFor()
+    await expect.poll(distanceToEnd, POLL).toBeLessThan(2)
+    await grid.press('Home')
+    await page.getByRole('button', { name: 'Close the request' }).click()
+    await page.getByLabel('Filter requests').fill('name-1')
+    await grid.getByText('name-199').waitFor()
+    await expect.poll(distanceToEnd, POLL).toBeLessThan(2)
+  })
+
+  it('shows its newest request on a phone, after the details that it opened with', async () => {
+    const { url, server } = await startServer()
+    for (let index = 1; index <= 200; index++) await server.fetch(`${SECRETS}/name-${index}`)
+    const { page, button } = await openDashboard(url, { viewport: { width: 390, height: 800 } })
+    await page.getByRole('slider').press('End')
+    await page.getByRole('slider').press('Enter')
+    await button('Close the request').click()
+    await page.getByRole('grid').getByText('name-200').waitFor()
+  })
+
+  /** Has one failed request of each kind, with the kind in its query. */
+  async function startWithFailures(): Promise<string> {
+    const featureGates = { ConsistentListFromCacheSkipTimeoutFallback: true }
+    const { url, server } = await startServer({ featureGates, tuning: { blockTimeout: 20 } })
+    const { control } = server
+    control.failNext({ status: 429 })
+    await server.fetch(`${SECRETS}?kind=bare`)
+    control.failNext({ status: 429, retryAfterSeconds: 7 })
+    await server.fetch(`${SECRETS}?kind=advised`)
+    control.failNext({ status: 504 })
+    await server.fetch(`${SECRETS}?kind=gateway`)
+    control.failNext({ status: 500 })
+    await post(server, `${SECRETS}?kind=write`, {})
+    const removeThrottle = control.throttle({ concurrency: 0 })
+    await server.fetch(`${SECRETS}?kind=full`)
+    removeThrottle()
+    await server.fetch(`${SECRETS}?kind=future&resourceVersion=999999999`)
+    const streaming = 'watch=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true'
+    await (await server.fetch(`${SECRETS}?kind=stream&resourceVersion=999999999&${streaming}`)).text()
+    control.freeze()
+    await post(server, SECRETS, { metadata: { name: 'a' } })
+    await server.fetch(`${SECRETS}?kind=consistent`)
+    return url
+  }
+
+  it('gives the true reason for each failure', async () => {
+    const { page } = await openDashboard(await startWithFailures(), { hash: 'journal' })
+    const tooLate = 'the cache did not reach the requested resourceVersion in time'
+    for (const [kind, reason] of Object.entries({
+      bare: 'an injected fault returned 429, without Retry-After',
+      advised: 'an injected fault returned 429, with Retry-After: 7',
+      gateway: 'an injected fault returned 504',
+      write: 'an injected fault returned 500',
+      full: 'rejected by a throttle that had no free seat, with Retry-After: 1',
+      future: `${tooLate}, with Retry-After: 1`,
+      stream: tooLate,
+      consistent: 'rejected because the cache did not catch up in time, with Retry-After: 1',
+    })) {
+      await page.getByRole('grid').getByText(`kind=${kind}`).click()
+      await expect.poll(() => page.locator('.about dt:text-is("outcome") + dd').textContent(), POLL).toBe(reason)
+    }
+  })
+
+  it('filters by the labels that it shows', async () => {
+    const { page } = await openDashboard(await startWithFailures(), { hash: 'journal' })
+    const kinds = async (): Promise<string[]> =>
+      (await page.getByRole('grid').locator('.url').allTextContents()).map((url) => /kind=(\w+)/.exec(url)?.[1] ?? '')
+    for (const [label, expected] of Object.entries({
+      '504 timeout': ['future', 'stream'],
+      '429 rejected': ['bare', 'advised', 'full', 'consistent'],
+      failed: ['gateway'],
+      injected: ['bare', 'advised', 'gateway', 'write'],
+    })) {
+      await page.getByLabel('Filter requests').fill(label)
+      await expect.poll(kinds, POLL).toEqual(expected)
+    }
+  })
+
+  it('lists as attempts only the requests that obeyed a Retry-After', async () => {
+    const clock = new FakeClock()
+    const { url, server } = await startServer({ clock })
+    server.control.failNext({ status: 429, times: 4, retryAfterSeconds: 1 })
+    // The first three are one call. The fourth comes too late, and the fifth too early.
+    for (const ms of [1000, 1400, 60_000, 0, 0]) {
+      await server.fetch(SECRETS)
+      await clock.step(ms)
+    }
+    const { page } = await openDashboard(url, { hash: 'journal' })
+    for (const [index, attempts] of [3, 3, 3, 0, 0].entries()) {
+      await page.locator(`[role=row][data-index="${index}"]`).click()
+      await page.getByRole('article', { name: `Request ${index + 1}` }).waitFor()
+      expect(await page.locator('.tries li').count()).toBe(attempts)
+    }
+  })
+
+  it('says that a long body is cut', async () => {
+    const { url, server } = await startServer({ journalBodies: true })
+    const maps = '/api/v1/namespaces/default/configmaps'
+    await post(server, `${maps}?size=long`, { metadata: { name: 'a' }, data: { text: 'x'.repeat(150_000) } })
+    await post(server, `${maps}?size=short`, { metadata: { name: 'b' } })
+    const { page } = await openDashboard(url, { hash: 'journal' })
+    const notices = (): Promise<string[]> => page.getByRole('article').locator('.notice').allTextContents()
+    const { request, response } = server.journal.exchange(1)!
+    await page.getByRole('grid').getByText('size=long').click()
+    await expect
+      .poll(notices, POLL)
+      .toEqual(
+        [request, response].map(
+          ({ body }) =>
+            `This body is cut. The journal keeps only the first 65,536 of its ${body!.size.toLocaleString('en')} bytes.`,
+        ),
+      )
+    await page.getByRole('grid').getByText('size=short').click()
+    await page.getByLabel('Body of the request').getByText('"name": "b"').waitFor()
+    expect(await notices()).toEqual([])
   })
 
   it('shows no status for a request whose connection was broken', async () => {

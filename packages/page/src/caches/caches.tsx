@@ -2,10 +2,12 @@ import type { CacheStatus, ControlState } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { memo } from 'preact/compat'
+import { useState } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { isSystemResource } from '../system-resources.ts'
-import { SearchField } from '../ui/search-field.tsx'
+import { search, SearchField } from '../ui/search-field.tsx'
 import { AllCaches } from './all-caches.tsx'
+import { conditionOf } from './condition.ts'
 import { LagField } from './lag-field.tsx'
 
 const SYSTEM_RANK = 4
@@ -16,14 +18,18 @@ export function Caches(): JSX.Element {
   const text = useSignal('')
   const isAll = useSignal(false)
   const state = live.state.value
-  const found = live.caches.value
-    .filter(
-      (cache) => cache.resource.includes(text.value) && (isAll.value || text.value !== '' || isUsed(cache, state)),
-    )
-    .sort(
-      (a, b) => rankOf(a) - rankOf(b) || Number(isSystemResource(a.resource)) - Number(isSystemResource(b.resource)),
-    )
-  const firstSystem = found.find((cache) => rankOf(cache) === SYSTEM_RANK)
+  // A row must not move or vanish under the pointer, so it keeps its first place until the tab is opened again.
+  const [ranks] = useState(() => new Map<string, number>())
+  const [used] = useState(() => new Set<string>())
+  for (const cache of live.caches.value) {
+    if (!ranks.has(cache.resource)) ranks.set(cache.resource, rankOf(cache))
+    if (isUsed(cache, state)) used.add(cache.resource)
+  }
+  const rank = ({ resource }: CacheStatus): number => ranks.get(resource)!
+  const found = search(live.caches.value, text.value, ({ resource }) => resource)
+    .filter(({ resource }) => isAll.value || text.value !== '' || used.has(resource))
+    .sort((a, b) => rank(a) - rank(b) || Number(isSystemResource(a.resource)) - Number(isSystemResource(b.resource)))
+  const firstSystem = found.find((cache) => rank(cache) === SYSTEM_RANK)
   return (
     <div class="panel">
       <div class="filter">
@@ -71,7 +77,6 @@ export function Caches(): JSX.Element {
             </tr>
           </thead>
           <tbody>
-            {/* One keyed list, so that a row keeps the focus when it moves past the heading. */}
             {found.flatMap((cache) => [
               ...(cache === firstSystem ? [<SystemHeading key="system heading" />] : []),
               <Row key={cache.resource} cache={cache} />,
@@ -91,7 +96,7 @@ function SystemHeading(): JSX.Element {
   )
 }
 
-/** Caches that lag come first, and system resources last. A delayed cache's changing backlog must not move its row. */
+/** Caches that lag come first, and system resources last. */
 function rankOf({ resource, frozen, pending, lagMs }: CacheStatus): number {
   if (frozen) return pending > 0 ? 0 : 1
   if (lagMs > 0) return 2
@@ -115,7 +120,7 @@ const Row = memo(
     const { oldest } = history
     const [plural, ...rest] = resource.split('.')
     const group = rest.join('.')
-    const state = !cache.ready ? 'filling' : frozen ? 'frozen' : lagMs > 0 ? `delayed ${lagMs} ms` : 'fresh'
+    const [how, state] = conditionOf(cache)
     return (
       <tr class={frozen ? 'is-frozen' : ''}>
         <th scope="row">
@@ -123,7 +128,7 @@ const Row = memo(
           {group !== '' && <span class="weak">.{group}</span>}
         </th>
         <td>
-          <span class={`state ${frozen ? 'is-frozen' : lagMs > 0 || !cache.ready ? 'is-late' : ''}`}>{state}</span>
+          <span class={`state ${how}`}>{state}</span>
         </td>
         <td>
           <div class="actions">

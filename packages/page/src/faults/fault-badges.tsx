@@ -1,13 +1,12 @@
 import type { JSX } from 'preact'
+import { withEffect } from './outcome.ts'
 import { useActiveFaults } from './use-active-faults.ts'
 
 /** Summarizes the faults and latency in the header, because they explain failed or slow requests in every tab. */
 export function FaultBadges(): JSX.Element {
   const { value: active = [] } = useActiveFaults()
-  const delays = active.flatMap(({ effect }) =>
-    typeof effect === 'object' && 'latencyMs' in effect ? effect.latencyMs : [],
-  )
-  const throttles = active.filter(({ effect }) => typeof effect === 'object' && 'concurrency' in effect)
+  const delays = withEffect(active, 'latencyMs').map(({ effect }) => effect.latencyMs)
+  const throttles = withEffect(active, 'concurrency')
   const faults = active.length - delays.length - throttles.length
   return (
     <>

@@ -3,6 +3,8 @@ import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { usePage } from '../page.ts'
 import { ActiveFaults } from './active-faults.tsx'
+import { failureOutcome, latencyOutcome, throttleOutcome, type Match, type Outcome } from './outcome.ts'
+import { useActiveFaults } from './use-active-faults.ts'
 
 const STATUSES = [
   [500, 'Internal Server Error'],
@@ -23,12 +25,12 @@ type ThrottleForm = Record<Exclude<keyof ThrottleOptions, 'retryAfterSeconds'>, 
 /** Injects errors, latency, throttling and lost connections. */
 export function Faults(): JSX.Element {
   const { cluster, run } = usePage()
-  const said = useSignal('')
-  const apply = (operation: string, args: Readonly<Record<string, unknown>>, then: string): void => {
+  const outcome = useSignal<Outcome | undefined>(undefined)
+  const apply = (operation: string, args: Readonly<Record<string, unknown>>, then: Outcome): void => {
     void run(async () => {
-      said.value = ''
+      outcome.value = undefined
       await cluster.control(operation, args)
-      said.value = then
+      outcome.value = then
     })
   }
   return (
@@ -36,10 +38,9 @@ export function Faults(): JSX.Element {
       <FaultForm
         title="Fail requests"
         button="Fail"
-        onApply={({ times, status, retryAfterSeconds, ...match }) => {
-          const what = Number(times) === 1 ? 'The next matching request' : `The next ${times} matching requests`
+        onApply={({ times, status, retryAfterSeconds }, match) => {
           const fault = { status, times, ...(retryAfterSeconds && { retryAfterSeconds }), match }
-          apply('failNext', fault, `${what} will return ${status}.`)
+          apply('failNext', fault, failureOutcome(Number(status), match))
         }}
       >
         <label>
@@ -64,7 +65,7 @@ export function Faults(): JSX.Element {
       <FaultForm
         title="Add latency"
         button="Delay"
-        onApply={({ ms, ...match }) => apply('latency', { ms, match }, `Matching requests take ${ms} ms longer.`)}
+        onApply={({ ms }, match) => apply('latency', { ms, match }, latencyOutcome(match))}
       >
         <label>
           By
@@ -75,12 +76,8 @@ export function Faults(): JSX.Element {
       <FaultForm
         title="Throttle requests"
         button="Throttle"
-        onApply={({ concurrency, serviceMs, ...match }) =>
-          apply(
-            'throttle',
-            { concurrency, serviceMs, match } satisfies ThrottleForm,
-            'Matching requests get 429 if no seat is free.',
-          )
+        onApply={({ concurrency, serviceMs }, match) =>
+          apply('throttle', { concurrency, serviceMs, match } satisfies ThrottleForm, throttleOutcome(match))
         }
       >
         <label>
@@ -101,7 +98,7 @@ export function Faults(): JSX.Element {
           apply(
             'dropWatches',
             { clean: ending === 'clean', expired: ending === 'expired', ...(resource && { resource }) },
-            'Watches dropped.',
+            () => 'Watches dropped.',
           )
         }
       >
@@ -114,15 +111,30 @@ export function Faults(): JSX.Element {
           </select>
         </label>
       </FaultForm>
-      <ActiveFaults onRemove={(id) => apply(`dashboard/faults/${id}/remove`, {}, 'Fault removed.')} />
+      <ActiveFaults onRemove={(id) => apply(`dashboard/faults/${id}/remove`, {}, () => 'Fault removed.')} />
       <p class="said">
-        <button type="button" onClick={() => apply('clearFaults', {}, 'Faults cleared.')}>
+        <button
+          type="button"
+          onClick={() => apply('clearFaults', {}, (active) => (active.length === 0 ? 'Faults cleared.' : ''))}
+        >
           Clear faults
         </button>
-        <span role="status">{said.value}</span>
+        <span role="status">{outcome.value && <OutcomeText outcome={outcome.value} />}</span>
       </p>
     </div>
   )
+}
+
+/** Loads the faults again for each outcome, because a list from before the submission would lack its fault. */
+function OutcomeText({ outcome }: { readonly outcome: Outcome }): JSX.Element {
+  const { value: active } = useActiveFaults(outcome)
+  return <>{active && outcome(active)}</>
+}
+
+/** Splits a cache's name, such as `deployments.apps`, into the fields of a match. */
+function matchOf({ verb, resource: name }: Match): Match {
+  const [resource, ...group] = name?.split('.') ?? []
+  return { ...(verb && { verb }), ...(resource && { resource }), ...(group.length > 0 && { group: group.join('.') }) }
 }
 
 /** A form for one kind of fault and the requests that it matches. Empty fields are omitted. */
@@ -136,7 +148,7 @@ function FaultForm({
   readonly title: string
   readonly button: string
   readonly hasVerb?: boolean
-  readonly onApply: (fields: Readonly<Record<string, string>>) => void
+  readonly onApply: (fields: Readonly<Record<string, string>>, match: Match) => void
   readonly children: ComponentChildren
 }): JSX.Element {
   const { live } = usePage()
@@ -146,7 +158,8 @@ function FaultForm({
       onSubmit={(event) => {
         event.preventDefault()
         const fields = [...new FormData(event.currentTarget)].map(([name, value]) => [name, value as string] as const)
-        onApply(Object.fromEntries(fields.filter(([, value]) => value !== '')))
+        const filled = Object.fromEntries(fields.filter(([, value]) => value !== ''))
+        onApply(filled, matchOf(filled))
       }}
     >
       <h2>{title}</h2>
@@ -167,9 +180,7 @@ function FaultForm({
         <select name="resource">
           <option value="">any</option>
           {live.caches.value.map(({ resource }) => (
-            <option key={resource} value={hasVerb ? resource.split('.')[0] : resource}>
-              {resource}
-            </option>
+            <option key={resource}>{resource}</option>
           ))}
         </select>
       </label>

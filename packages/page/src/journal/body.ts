@@ -7,6 +7,11 @@ export interface RecordedBody {
   readonly size: number
 }
 
+/** The number of bytes that the server has kept. */
+export function keptBytes({ base64 }: RecordedBody): number {
+  return base64Decode(base64).length
+}
+
 /** Formats a body for display: decompresses gzip, indents JSON, and replaces unprintable protobuf bytes with dots. */
 export async function readable(body: RecordedBody, headers: Readonly<Record<string, unknown>>): Promise<string> {
   const packed = base64Decode(body.base64)

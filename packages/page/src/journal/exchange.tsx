@@ -1,10 +1,12 @@
-import type { JournalEntry } from '@freshread/mock-server'
+import type { ReportedEntry } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { isRead, SERVED, servedOf, statusOf, waitLabel } from '../served.ts'
-import { readable, type RecordedBody } from './body.ts'
+import { isRead, statusOf, waitLabel } from '../served.ts'
+import { Attempts } from './attempts.tsx'
+import { keptBytes, readable, type RecordedBody } from './body.ts'
+import { explanationOf, lagOf } from './explanation.ts'
 import { clockTime, duration } from '../ui/format.ts'
 
 interface Message {
@@ -24,7 +26,7 @@ export function Exchange({
   entry,
   onClose,
 }: {
-  readonly entry: JournalEntry
+  readonly entry: ReportedEntry
   readonly onClose: () => void
 }): JSX.Element {
   const { cluster } = usePage()
@@ -76,12 +78,12 @@ async function loadMessages(ask: () => Promise<Messages>): Promise<Messages> {
   return { request: await withText(request), response: await withText(response) }
 }
 
-function Facts({ entry }: { readonly entry: JournalEntry }): JSX.Element {
-  const served = servedOf(entry)
+function Facts({ entry }: { readonly entry: ReportedEntry }): JSX.Element {
   const facts: readonly (readonly [string, ComponentChildren])[] = [
     ['received', clockTime(entry.time)],
     ['duration', entry.status !== 0 && duration(entry.durationMs)],
-    ['served', isRead(entry) && served !== 'pending' && SERVED[served][1]],
+    ['outcome', explanationOf(entry)],
+    ['cache', isRead(entry) && lagOf(entry)],
     ['waited', waitLabel(entry)],
     ['requested', entry.resourceVersion && `version ${entry.resourceVersion} ${entry.resourceVersionMatch ?? ''}`],
     ['returned', entry.givenResourceVersion && `version ${entry.givenResourceVersion}`],
@@ -102,44 +104,10 @@ function Facts({ entry }: { readonly entry: JournalEntry }): JSX.Element {
   )
 }
 
-/** Lists all attempts of a request that the client retried. */
-function Attempts({ entry }: { readonly entry: JournalEntry }): JSX.Element | null {
-  const { live, request } = usePage()
-  const tries = attemptsOf(entry, live.journal.value)
-  if (tries.length < 2) return null
-  return (
-    <section>
-      <h3>Attempts</h3>
-      <ol class="tries">
-        {tries.map((each) => (
-          <li key={each.id}>
-            <button type="button" aria-current={each.id === entry.id} onClick={() => (request.value = each)}>
-              {clockTime(each.time)} · {statusOf(each) || 'pending'} · {duration(each.durationMs)}
-            </button>
-          </li>
-        ))}
-      </ol>
-    </section>
-  )
-}
-
-/** Finds the attempts of `entry`: identical requests from the same client, up to the first that got neither 429 nor 504. */
-export function attemptsOf(entry: JournalEntry, journal: readonly JournalEntry[]): readonly JournalEntry[] {
-  const isSame = ({ method, url, userAgent }: JournalEntry): boolean =>
-    method === entry.method && url === entry.url && userAgent === entry.userAgent
-  const isLate = ({ status }: JournalEntry): boolean => status === 504 || status === 429
-  const same = journal.filter(isSame)
-  const index = same.findIndex(({ id }) => id === entry.id)
-  let first = index
-  while (first > 0 && isLate(same[first - 1]!)) first--
-  let last = index
-  while (last >= 0 && last < same.length - 1 && isLate(same[last]!)) last++
-  return same.slice(first, last + 1)
-}
-
 function MessageView({ title, message }: { readonly title: string; readonly message: Message }): JSX.Element {
   const { headers, body, text = '' } = message
   const entries = Object.entries(headers)
+  const kept = body === undefined ? 0 : keptBytes(body)
   return (
     <section>
       <h3>
@@ -147,7 +115,7 @@ function MessageView({ title, message }: { readonly title: string; readonly mess
         {body !== undefined && <span class="weak"> {body.size.toLocaleString('en')} bytes</span>}
       </h3>
       <details>
-        <summary>{entries.length} headers</summary>
+        <summary>{entries.length === 1 ? '1 header' : `${entries.length} headers`}</summary>
         <dl class="headers">
           {entries.map(([name, value]) => (
             <div key={name}>
@@ -157,6 +125,12 @@ function MessageView({ title, message }: { readonly title: string; readonly mess
           ))}
         </dl>
       </details>
+      {body !== undefined && kept < body.size && (
+        <p class="notice">
+          This body is cut. The journal keeps only the first {kept.toLocaleString('en')} of its{' '}
+          {body.size.toLocaleString('en')} bytes.
+        </p>
+      )}
       {text !== '' && (
         <pre tabIndex={0} role="region" aria-label={`Body of the ${title.toLowerCase()}`}>
           {text}

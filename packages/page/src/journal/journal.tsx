@@ -1,16 +1,19 @@
-import type { JournalEntry } from '@freshread/mock-server'
+import type { ReportedEntry } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { isRead, servedOf, statusOf, waitLabel } from '../served.ts'
+import { isRead, labelOf, servedOf, statusOf, waitLabel } from '../served.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
 import { ServedMark } from '../ui/served-mark.tsx'
 import { Exchange } from './exchange.tsx'
+import { explanationOf } from './explanation.ts'
 import { clockTime, duration } from '../ui/format.ts'
 
-const COLUMNS: readonly Column<JournalEntry>[] = [
+const INJECTED = 'injected'
+
+const COLUMNS: readonly Column<ReportedEntry>[] = [
   { name: 'Time', width: 88, cell: ({ time }) => clockTime(time) },
   { name: 'Verb', width: 60, cell: ({ verb }) => verb },
   { name: 'Request', width: 190, grow: 1, isWide: true, cell: (entry) => <Url entry={entry} /> },
@@ -22,8 +25,8 @@ const COLUMNS: readonly Column<JournalEntry>[] = [
   },
   {
     name: 'Served',
-    width: 100,
-    cell: (entry) => (isRead(entry) ? <ServedMark served={servedOf(entry)} /> : null),
+    width: 104,
+    cell: (entry) => (isRead(entry) ? <ServedMark served={servedOf(entry)} title={explanationOf(entry)} /> : null),
   },
   {
     name: 'Waited',
@@ -37,7 +40,8 @@ const COLUMNS: readonly Column<JournalEntry>[] = [
 
 /** The request journal, with the details of the selected request. */
 export function Journal(): JSX.Element {
-  const { cluster, live, request, run } = usePage()
+  const page = usePage()
+  const { live, request } = page
   const text = useSignal('')
   const isReads = useSignal(false)
   const all = live.journal.value
@@ -45,14 +49,8 @@ export function Journal(): JSX.Element {
     () => search(isReads.value ? all.filter(isRead) : all, text.value, textOf),
     [all, text.value, isReads.value],
   )
-  // Look up the entry again, because the request may have completed since it was selected.
-  const chosen = request.value && (all.findLast(({ id }) => id === request.value!.id) ?? request.value)
-  const clear = (): Promise<void> =>
-    run(async () => {
-      await cluster.control('clearJournal')
-      live.journal.value = []
-      request.value = undefined
-    })
+  // Look up the entry again, because the request may have completed or left the journal since it was selected.
+  const chosen = request.value && all.findLast(({ id }) => id === request.value!.id)
   return (
     <div class={`panel split ${chosen === undefined ? '' : 'is-open'}`}>
       <div class="panel journal">
@@ -69,11 +67,13 @@ export function Journal(): JSX.Element {
           <span class="count">
             {found.length.toLocaleString('en')} of {all.length.toLocaleString('en')} requests
           </span>
-          <button type="button" onClick={clear}>
+          <button type="button" onClick={() => page.control('clearJournal')}>
             Clear
           </button>
         </div>
         <Grid
+          // Each filter starts at its newest request.
+          key={`${isReads.value} ${text.value}`}
           label="Requests"
           columns={COLUMNS}
           rows={found}
@@ -89,19 +89,20 @@ export function Journal(): JSX.Element {
 }
 
 /** The path and query of a request, with the part before the resource dimmed. */
-function Url({ entry: { url, resource } }: { readonly entry: JournalEntry }): JSX.Element {
+function Url({ entry: { url, resource, details } }: { readonly entry: ReportedEntry }): JSX.Element {
   const cut = resource === '' ? 0 : url.lastIndexOf(`/${resource}`) + 1
   return (
     <code class="url">
       <span class="weak">{url.slice(0, cut)}</span>
       <wbr />
-      {url.slice(cut)}
+      {url.slice(cut)} {details.isInjected && <span class="tag">{INJECTED}</span>}
     </code>
   )
 }
 
 /** The text that the filter searches. */
-function textOf(entry: JournalEntry): string {
-  const served = isRead(entry) ? servedOf(entry) : ''
-  return `${entry.method} ${entry.verb} ${entry.url} ${statusOf(entry)} ${served} ${entry.userAgent ?? ''}`
+function textOf(entry: ReportedEntry): string {
+  const served = isRead(entry) ? labelOf(servedOf(entry)) : ''
+  const injected = entry.details.isInjected ? INJECTED : ''
+  return `${entry.method} ${entry.verb} ${entry.url} ${statusOf(entry)} ${served} ${injected} ${entry.userAgent ?? ''}`
 }

@@ -1,13 +1,25 @@
-import type { JournalEntry } from '@freshread/mock-server'
+import type { ReportedEntry } from '@freshread/mock-server'
+import { isRead } from '../served.ts'
 import { duration } from '../ui/format.ts'
 
 type Counts = readonly (readonly [label: string, count: number])[]
 
 const WAIT_BOUNDS_MS = [5, 50, 100, 200, 400, 800, 1500, 3000, Infinity]
-const LIST_OUTCOMES = ['from the cache', 'from storage', 'rejected with 429', 'failed'] as const
+const LIST_OUTCOMES = [
+  'from the cache',
+  'fell back to storage',
+  'bypassed the cache',
+  'rejected with 429',
+  'failed',
+] as const
+
+/** The reads that the legend and the metrics count. */
+export function completedReads(journal: readonly ReportedEntry[]): readonly ReportedEntry[] {
+  return journal.filter((entry) => isRead(entry) && entry.status !== 0)
+}
 
 /** A histogram of how long reads waited for the cache. Each read is in exactly one bucket. */
-export function countByWait(reads: readonly JournalEntry[]): Counts {
+export function countByWait(reads: readonly ReportedEntry[]): Counts {
   const buckets = Map.groupBy(reads, ({ waitedMs = 0 }) => WAIT_BOUNDS_MS.find((bound) => waitedMs <= bound))
   return WAIT_BOUNDS_MS.map((bound) => [
     bound === Infinity ? '> 3 s' : `≤ ${duration(bound)}`,
@@ -16,17 +28,19 @@ export function countByWait(reads: readonly JournalEntry[]): Counts {
 }
 
 /** Counts the lists that requested the latest state, by outcome. */
-export function countConsistentLists(reads: readonly JournalEntry[]): Counts {
+export function countConsistentLists(reads: readonly ReportedEntry[]): Counts {
   const outcomes = Map.groupBy(reads.filter(isConsistentList), outcomeOf)
   return LIST_OUTCOMES.map((outcome) => [outcome, outcomes.get(outcome)?.length ?? 0])
 }
 
-function isConsistentList({ verb, resourceVersion, url, source }: JournalEntry): boolean {
-  return verb === 'list' && source !== undefined && !resourceVersion && !/[?&]continue=[^&]/.test(url)
+function isConsistentList({ verb, resourceVersion, url }: ReportedEntry): boolean {
+  return verb === 'list' && !resourceVersion && !/[?&]continue=[^&]/.test(url)
 }
 
-function outcomeOf({ status, source }: JournalEntry): (typeof LIST_OUTCOMES)[number] {
+function outcomeOf({ status, source, fallback }: ReportedEntry): (typeof LIST_OUTCOMES)[number] {
   if (status === 429) return 'rejected with 429'
   if (status >= 400) return 'failed'
-  return source === 'cache' ? 'from the cache' : 'from storage'
+  if (fallback === 'true') return 'fell back to storage'
+  // Some resources, such as Events, have no cache.
+  return source === 'cache' ? 'from the cache' : 'bypassed the cache'
 }

@@ -1,13 +1,11 @@
 import type { JSX } from 'preact'
 import { usePage } from '../page.ts'
-import { countByWait, countConsistentLists } from './counts.ts'
+import { completedReads, countByWait, countConsistentLists } from './counts.ts'
 
-/** Summarizes the timeline's reads. The server's own metrics would also count those of its controllers. */
+/** Summarizes the journal's reads. The server's own metrics would also count those of its controllers. */
 export function Metrics(): JSX.Element {
   const { live } = usePage()
-  // Subscribe to the journal, because the track is mutated in place whenever the journal changes.
-  void live.journal.value
-  const reads = live.track.value.plottedReads.map(({ entry }) => entry)
+  const reads = completedReads(live.journal.value)
   const waits = countByWait(reads)
   const most = Math.max(1, ...waits.map(([, count]) => count))
   return (

@@ -2,11 +2,12 @@ import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import type { Served } from '../served.ts'
 import { Lanes } from './lanes.ts'
-import type { LagPeriod, PlottedRead, Step, Track } from './track.ts'
+import { versionRange } from './range.ts'
+import { valueAt, type LagPeriod, type PlottedRead, type Step, type TrackData } from './track.ts'
 
 /** The data and settings that the chart reads on each draw. */
 export interface ChartSource {
-  readonly track: () => Track
+  readonly track: () => TrackData
   /** The time at the chart's right edge, in milliseconds since the epoch. */
   readonly now: () => number
   readonly windowMs: () => number
@@ -139,11 +140,7 @@ export class TimelineChart {
 
   /** The y-axis range: from the lowest to the highest resourceVersion, padded for the reads' marks. */
   #range(): [number, number] {
-    const { storage, behind } = this.#source.track()
-    const from = this.#source.now() - this.#source.windowMs()
-    const high = storage.at(-1)?.value ?? 1
-    const parted = behind.filter(({ end = Infinity }) => end >= from).map(({ steps }) => steps[0]!.value)
-    const low = Math.min(storage.findLast(({ time }) => time <= from)?.value ?? storage[0]?.value ?? 0, ...parted)
+    const [low, high] = versionRange(this.#source.track(), this.#source.now() - this.#source.windowMs())
     // Pad by the height of all lanes, but by at most 30% of the chart.
     const share = Math.min(0.3, (8 + MAX_LANES * LANE_PX) / this.#host.clientHeight)
     const room = (Math.max(4, high - low) * share) / (1 - 2 * share)
@@ -162,7 +159,11 @@ export class TimelineChart {
     ctx.lineJoin = 'round'
     const from = this.#source.now() - this.#source.windowMs()
     const seen = behind.filter(({ end = Infinity }) => end >= from)
-    for (const one of seen) this.#fillGap(one, storage)
+    // One fill for all gaps, so that their overlaps are not darker.
+    ctx.beginPath()
+    for (const one of seen) this.#traceGap(one, storage)
+    ctx.fillStyle = this.#colour('gap')
+    ctx.fill()
     for (const one of seen) this.#line(one.steps, one.end, this.#colour('behind'), 1.75)
     this.#line(storage, undefined, this.#colour('ink'), 1.75)
     for (const plotted of plottedReads) {
@@ -203,21 +204,19 @@ export class TimelineChart {
     ctx.stroke()
   }
 
-  /** Shades the lag between a cache's line and the storage's line. */
-  #fillGap({ steps, end = this.#source.now() }: LagPeriod, storage: readonly Step[]): void {
+  /** Outlines the lag between a cache's line and the storage's line. */
+  #traceGap({ steps, end = this.#source.now() }: LagPeriod, storage: readonly Step[]): void {
     const { ctx } = this.#plot
     const began = steps[0]!.time
-    const first = storage.findLast(({ time }) => time <= began) ?? storage[0]!
-    const above = [{ time: began, value: first.value }, ...storage.filter(({ time }) => time > began && time < end)]
-    ctx.beginPath()
+    const first = { time: began, value: valueAt(storage, began) }
+    const above = [first, ...storage.filter(({ time }) => time > began && time < end)]
     this.#trace(above, end)
     for (let i = steps.length - 1; i >= 0; i--) {
       const y = this.#y(steps[i]!.value)
       ctx.lineTo(this.#x(steps[i + 1]?.time ?? end), y)
       ctx.lineTo(this.#x(steps[i]!.time), y)
     }
-    ctx.fillStyle = this.#colour('gap')
-    ctx.fill()
+    ctx.closePath()
   }
 
   /** Draws a read: a bar on the cache's line for its wait, and a mark where it completed. */
@@ -264,13 +263,20 @@ export class TimelineChart {
       detail: `version ${version.toLocaleString('en')}`,
       colour: 'ink',
     }
-    const labels = open
-      .map(({ resources, steps }) => ({
-        value: steps.at(-1)!.value,
-        name: namesOf(resources),
-        detail: `${track.heldBack(resources).toLocaleString('en')} held back`,
-        colour: 'behind-text',
-      }))
+    const labels = [...Map.groupBy(open, ({ steps }) => steps.at(-1)!.value)]
+      .map(([value, periods]) => {
+        const resources = periods.map(({ resource }) => resource)
+        const held = track.caches.reduce(
+          (sum, cache) => sum + (resources.includes(cache.resource) ? cache.pending : 0),
+          0,
+        )
+        return {
+          value,
+          name: namesOf(resources),
+          detail: `${held.toLocaleString('en')} held back`,
+          colour: 'behind-text',
+        }
+      })
       .sort((a, b) => b.value - a.value)
     ctx.font = `${11 * ratio}px system-ui, sans-serif`
     ctx.textAlign = 'left'

@@ -12,9 +12,7 @@ export function Reads({ panel }: { readonly panel: Panel }): JSX.Element | null 
   const { live, samples } = usePage()
   /** Whether the user has expanded or collapsed the timeline, by tab. */
   const opened = useSignal<Readonly<Record<string, boolean>>>({})
-  const isEmpty = useComputed(
-    () => !live.journal.value.some(isRead) && live.track.value.plottedReads.length === 0 && !samples.value,
-  )
+  const isEmpty = useComputed(() => !live.journal.value.some(isRead) && !samples.value)
   if (isEmpty.value) return panel.timeline === 'open' && live.isConnected.value ? <FirstSteps /> : null
   const isOpen = opened.value[panel.id] ?? panel.timeline === 'open'
   // Hide the timeline instead of unmounting it, so that its time range and paused state survive a change of tab.

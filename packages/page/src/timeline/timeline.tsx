@@ -2,10 +2,11 @@ import { useComputed, useSignal, useSignalEffect } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { SERVED, waitLabel, type Served } from '../served.ts'
+import { labelOf, waitLabel, type Served } from '../served.ts'
 import { TimelineChart } from './chart.ts'
+import { Legend } from './legend.tsx'
 import { ReadTooltip } from './read-tooltip.tsx'
-import type { PlottedRead } from './track.ts'
+import type { PlottedRead, TrackData } from './track.ts'
 
 const WINDOWS = [
   ['30 s', 30_000],
@@ -30,25 +31,26 @@ export function Timeline({
   const host = useRef<HTMLDivElement>(null)
   const chart = useRef<TimelineChart>(undefined)
   const windowMs = useSignal<number>(WINDOWS[0][1])
-  const pausedAt = useSignal<number | undefined>(undefined)
+  const paused = useSignal<{ readonly time: number; readonly track: TrackData } | undefined>(undefined)
   const hidden = useSignal<ReadonlySet<Served>>(new Set())
   const pointed = useSignal<PlottedRead | undefined>(undefined)
   const isIdle = useSignal(false)
 
-  const shown = (): readonly PlottedRead[] =>
-    live.track.peek().plottedReads.filter(({ served }) => !hidden.peek().has(served))
+  const track = (): TrackData => paused.peek()?.track ?? live.track.peek()
+  const now = (): number => paused.peek()?.time ?? live.now()
+  const shown = (): readonly PlottedRead[] => track().plottedReads.filter(({ served }) => !hidden.peek().has(served))
 
   const redraw = (): void => {
-    const { plottedReads, waiting } = live.track.peek()
-    const start = (pausedAt.peek() ?? live.now()) - windowMs.peek()
+    const { plottedReads, waiting } = track()
+    const start = now() - windowMs.peek()
     isIdle.value = waiting.size === 0 && (plottedReads.at(-1)?.end ?? -Infinity) < start
     chart.current?.update()
   }
 
   useEffect(() => {
     const drawn = new TimelineChart(host.current!, {
-      track: () => live.track.peek(),
-      now: () => pausedAt.peek() ?? live.now(),
+      track,
+      now,
       windowMs: () => windowMs.peek(),
       isShown: (served) => !hidden.peek().has(served),
       selected: () => pointed.peek()?.entry.id,
@@ -64,7 +66,7 @@ export function Timeline({
     let last = 0
     let frame = requestAnimationFrame(function draw(time) {
       frame = requestAnimationFrame(draw)
-      if (time - last < (reducedMotion.matches ? REDUCED_MOTION_FRAME_MS : FRAME_MS) || pausedAt.peek() !== undefined)
+      if (time - last < (reducedMotion.matches ? REDUCED_MOTION_FRAME_MS : FRAME_MS) || paused.peek() !== undefined)
         return
       last = time
       if (isVisible()) redraw()
@@ -78,7 +80,7 @@ export function Timeline({
   }, [])
   // The animation loop skips a paused chart, so also redraw when the settings or selection change.
   useSignalEffect(() => {
-    void [pausedAt.value, windowMs.value, hidden.value, pointed.value]
+    void [paused.value, windowMs.value, hidden.value, pointed.value]
     redraw()
   })
 
@@ -112,10 +114,12 @@ export function Timeline({
     else return
     event.preventDefault()
   }
-  const pause = (): void => void (pausedAt.value = pausedAt.value === undefined ? live.now() : undefined)
+  const pause = (): void => {
+    paused.value = paused.value === undefined ? { time: live.now(), track: live.track.value.snapshot() } : undefined
+  }
 
   // Subscribe to the journal, because the track is mutated in place whenever the journal changes.
-  const count = useComputed(() => (void [live.journal.value, hidden.value], shown().length))
+  const count = useComputed(() => (void [live.journal.value, hidden.value, paused.value], shown().length))
   const value = useComputed(() => (pointed.value === undefined ? 0 : shown().indexOf(pointed.value) + 1))
   const spot = pointed.value && chart.current?.spotOf(pointed.value.entry.id)
 
@@ -132,7 +136,7 @@ export function Timeline({
           >
             Sample requests
           </button>
-          <button type="button" aria-pressed={pausedAt.value !== undefined} onClick={pause}>
+          <button type="button" aria-pressed={paused.value !== undefined} onClick={pause}>
             Pause
           </button>
           <select
@@ -184,39 +188,6 @@ export function Timeline({
   )
 }
 
-/** The outcomes that have occurred, with their counts and meanings. Each button hides or shows its marks. */
-function Legend({
-  hidden,
-  onToggle,
-}: {
-  readonly hidden: ReadonlySet<Served>
-  readonly onToggle: (served: Served) => void
-}): JSX.Element {
-  const { live } = usePage()
-  void live.journal.value
-  const counts = new Map<Served, number>()
-  for (const { served } of live.track.value.plottedReads) counts.set(served, (counts.get(served) ?? 0) + 1)
-  const outcomes = (Object.keys(SERVED) as (keyof typeof SERVED)[]).filter((served) => counts.has(served))
-  return (
-    <ul class="legend" aria-label="How reads were served">
-      {outcomes.map((served) => (
-        <li key={served}>
-          <button
-            type="button"
-            aria-pressed={!hidden.has(served)}
-            title={SERVED[served][1]}
-            onClick={() => onToggle(served)}
-          >
-            <i class={`mark ${served}`} aria-hidden="true" />
-            {SERVED[served][0]} <b>({counts.get(served)!.toLocaleString('en')})</b>
-          </button>
-          <span class="meaning">{SERVED[served][1]}</span>
-        </li>
-      ))}
-    </ul>
-  )
-}
-
 function toggled(all: ReadonlySet<Served>, served: Served): ReadonlySet<Served> {
   const others = new Set(all)
   if (!others.delete(served)) others.add(served)
@@ -226,6 +197,5 @@ function toggled(all: ReadonlySet<Served>, served: Served): ReadonlySet<Served> 
 /** Describes a read in one sentence, for screen readers. */
 function textOf({ entry, served }: PlottedRead): string {
   const wait = waitLabel(entry)
-  const how = served === 'pending' ? 'waits' : SERVED[served][0]
-  return `${entry.verb} ${entry.url}: ${entry.status}, ${how}${wait === undefined ? '' : `, waited ${wait}`}`
+  return `${entry.verb} ${entry.url}: ${entry.status}, ${labelOf(served)}${wait === undefined ? '' : `, waited ${wait}`}`
 }

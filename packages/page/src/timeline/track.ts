@@ -1,4 +1,6 @@
-import type { CacheStatus, ServerEvent, JournalEntry } from '@freshread/mock-server'
+// The timeline has two sources: the versions that each request found, and the server's periodic updates. Only the
+// requests reach back before the page was opened, so a read's place depends on its own journal entry alone.
+import type { CacheStatus, ReportedEntry, RequestVersions, ServerEvent } from '@freshread/mock-server'
 import { isRead, resourceOf, servedOf, type Served } from '../served.ts'
 
 /** A point of a step function. The value holds until the next step. */
@@ -7,144 +9,160 @@ export interface Step {
   readonly value: number
 }
 
-/** A period in which a group of caches lagged behind storage at the same resourceVersion. */
+/** A period in which a freeze or lag held a cache back. */
 export interface LagPeriod {
-  resources: readonly string[]
-  /** The caches' resourceVersion over time. */
+  readonly resource: string
+  /** The cache's resourceVersion over time. */
   readonly steps: Step[]
-  /** When the caches caught up, or `undefined` while they still lag. */
+  /** When the cache caught up, or `undefined` while it still lags. */
   end: number | undefined
 }
 
 /** A read on the timeline. */
 export interface PlottedRead {
-  readonly entry: JournalEntry
+  readonly entry: ReportedEntry
   readonly served: Served
   /** When the read completed, or `undefined` while it is pending. */
   readonly end: number | undefined
-  /** The cache's resourceVersion when the read arrived. */
+  /** The version of the cache's line when the read arrived. A cache that does not lag is on the storage's line. */
   readonly cache: number
-  /** The resourceVersion of the cache or storage that served the read, which is the mark's y value. */
+  /** The version of the cache or storage that served the read, which is the mark's y value. */
   readonly value: number
 }
 
-/** How much history the timeline keeps, in milliseconds. */
-const KEPT_MS = 10 * 60_000
-const MAX_READS = 20_000
-
-/** The timeline's data: the resourceVersions of storage and the caches over time, and the reads. */
-export class Track {
-  readonly storage: Step[] = []
-  behind: LagPeriod[] = []
-  plottedReads: PlottedRead[] = []
+/** The data that the chart draws. */
+export interface TrackData {
+  readonly storage: readonly Step[]
+  readonly behind: readonly LagPeriod[]
+  /** The completed reads, in the order of their responses. */
+  readonly plottedReads: readonly PlottedRead[]
   /** Pending reads, by journal ID. */
-  readonly waiting = new Map<number, PlottedRead>()
-  #caches: readonly CacheStatus[] = []
+  readonly waiting: ReadonlyMap<number, PlottedRead>
+  readonly caches: readonly CacheStatus[]
+}
+
+/** The versions that a request found when it arrived or completed. */
+interface Sighting extends RequestVersions {
+  readonly entry: ReportedEntry
+  readonly isResponse: boolean
+}
+
+/** How long the timeline keeps its lines, in milliseconds. It keeps a read for as long as the journal does. */
+const KEPT_MS = 10 * 60_000
+
+/** The resourceVersions of storage and the caches over time, and the reads. */
+export class Track implements TrackData {
+  storage: Step[] = []
+  behind: LagPeriod[] = []
+  plottedReads: readonly PlottedRead[] = []
+  readonly waiting: Map<number, PlottedRead> = new Map()
+  caches: readonly CacheStatus[] = []
+  /** The periods without an end, by resource, each with the time at which its cache was last seen lagging. */
+  readonly #open = new Map<string, { readonly period: LagPeriod; seenAt: number }>()
+  #updatedAt: number | undefined
 
   /** Applies one update from the server. */
-  add({ time, state, caches = this.#caches, journal = [] }: ServerEvent): void {
-    const last = this.storage.at(-1)
-    // The revision decreased, as after a restore, so the recorded history no longer applies.
-    if (last !== undefined && state.revision < last.value) this.#forget()
-    const writes = journal.filter((entry) => !isRead(entry) && entry.resource !== '' && entry.status !== 0)
-    for (const { time: began, durationMs, givenResourceVersion } of writes) {
-      // A write's completion time dates its revision more precisely than the periodic updates do.
-      this.#reach(began + durationMs, Math.min(Number(givenResourceVersion ?? 0), state.revision))
+  add({ time, state, firstId, caches = this.caches, journal = [] }: ServerEvent): void {
+    for (const sighting of journal.flatMap(sightingsOf).sort(inOrder)) {
+      // The arrival of a slow request has been reported before.
+      if (sighting.time >= (this.#updatedAt ?? -Infinity)) this.#follow(sighting, state.revision)
     }
-    this.#reach(time, state.revision)
-    this.#caches = caches
-    this.#follow(time, state.revision)
-    for (const entry of journal) if (isRead(entry)) this.#plotRead(entry)
-    this.#drop(time - KEPT_MS)
-  }
-
-  /** The number of changes that these caches have not received. Writes to other resources do not count. */
-  heldBack(resources: readonly string[]): number {
-    return this.#caches.reduce((sum, { resource, pending }) => sum + (resources.includes(resource) ? pending : 0), 0)
-  }
-
-  /** The storage's revision at `time`. */
-  #storageAt(time: number): number {
-    return (this.storage.findLast((step) => step.time <= time) ?? this.storage[0]!).value
-  }
-
-  /** The resourceVersion of a lagging cache, or else the storage's revision at `time`. */
-  #cacheAt(resource: string, time: number): number {
-    const behind = this.behind.find(({ end, resources }) => end === undefined && resources.includes(resource))
-    return behind?.steps.at(-1)!.value ?? this.#storageAt(time)
-  }
-
-  #forget(): void {
-    this.storage.length = 0
-    this.behind = []
-    this.plottedReads = []
-    this.waiting.clear()
-  }
-
-  #reach(time: number, value: number): void {
-    const last = this.storage.at(-1)
-    if (last === undefined || value > last.value) this.storage.push({ time: Math.max(time, last?.time ?? 0), value })
-  }
-
-  /** Starts, splits and ends lag periods as caches fall behind, diverge from each other and catch up. */
-  #follow(time: number, revision: number): void {
-    const lagging = new Map(this.#caches.filter(mayLag).map((cache) => [cache.resource, cache.resourceVersion]))
-    for (const one of this.behind.filter(({ end }) => end === undefined)) {
-      const value = one.steps.at(-1)!.value
-      const groups = Map.groupBy(
-        one.resources.filter((resource) => lagging.has(resource)),
-        (resource) => Math.max(value, lagging.get(resource)!),
-      )
-      const [first, ...others] = [...groups].sort(([, a], [, b]) => b.length - a.length)
-      if (first === undefined) one.end = time
-      else {
-        one.resources = first[1]
-        if (first[0] !== value) one.steps.push({ time, value: first[0] })
-      }
-      for (const [reached, resources] of others) {
-        this.behind.push({ resources, steps: [{ time, value: reached }], end: undefined })
-      }
-      for (const resource of one.resources) lagging.delete(resource)
-      for (const [, resources] of others) for (const resource of resources) lagging.delete(resource)
+    this.#setStorage(time, state.revision)
+    this.caches = caches
+    const lagging = caches.filter(
+      ({ resource, frozen, pending }) => pending > 0 || (frozen && this.#open.has(resource)),
+    )
+    for (const { resource, resourceVersion } of lagging) this.#setLagging(resource, time, resourceVersion)
+    for (const resource of this.#open.keys()) {
+      if (!lagging.some((cache) => cache.resource === resource)) this.#setCaughtUp(resource, time, false)
     }
-    if (lagging.size === 0) return
-    // These caches have just started lagging, so start their line at the storage's revision of 150 ms ago.
-    const before = this.storage.findLast((step) => step.time < time - 150)?.value ?? revision
-    const value = Math.max(before, ...lagging.values())
-    this.behind.push({ resources: [...lagging.keys()], steps: [{ time, value }], end: undefined })
+    this.#plotReads(journal.filter(isRead), firstId)
+    this.#dropLines(time - KEPT_MS)
+    this.#updatedAt = time
   }
 
-  #plotRead(entry: JournalEntry): void {
+  /** Returns a copy that later updates do not change. */
+  snapshot(): TrackData {
+    const { storage, behind, plottedReads, waiting, caches } = this
+    return { storage: [...storage], behind: structuredClone(behind), plottedReads, waiting: new Map(waiting), caches }
+  }
+
+  #follow({ time, storage, cache, entry, isResponse }: Sighting, latest: number): void {
+    if (storage !== undefined) this.#setStorage(time, storage)
+    else if (isResponse && entry.verb !== 'get') {
+      // An external storage has at least the version that a write or a list returned.
+      const given = Math.min(Number(entry.givenResourceVersion), latest)
+      if (given > (this.storage.at(-1)?.value ?? 0)) this.#setStorage(time, given)
+    }
+    if (cache !== undefined) this.#setLagging(resourceOf(entry), time, cache)
+    else this.#setCaughtUp(resourceOf(entry), time, isResponse && entry.details.before.cache !== undefined)
+  }
+
+  #setStorage(time: number, value: number): void {
+    appendStep(this.storage, { time, value })
+  }
+
+  #setLagging(resource: string, time: number, value: number): void {
+    let period = this.#open.get(resource)?.period
+    if (period === undefined) this.behind.push((period = { resource, steps: [], end: undefined }))
+    appendStep(period.steps, { time, value })
+    this.#open.set(resource, { period, seenAt: time })
+  }
+
+  /** @param isWitnessed whether a request was in flight while the cache caught up */
+  #setCaughtUp(resource: string, time: number, isWitnessed: boolean): void {
+    const open = this.#open.get(resource)
+    if (open === undefined) return
+    // Before the first update, the cache may have caught up at any time since the last request that saw it lagging.
+    open.period.end = isWitnessed || this.#updatedAt !== undefined ? time : open.seenAt
+    this.#open.delete(resource)
+  }
+
+  #plotReads(reads: readonly ReportedEntry[], firstId: number): void {
+    for (const { id } of reads) this.waiting.delete(id)
+    const plotted = reads.map((entry) => this.#plot(entry))
+    for (const read of plotted) if (read.end === undefined) this.waiting.set(read.entry.id, read)
+    for (const id of this.waiting.keys()) if (id < firstId) this.waiting.delete(id)
+    const completed = plotted.filter(({ end }) => end !== undefined).sort((a, b) => a.end! - b.end!)
+    this.plottedReads = [...this.plottedReads, ...completed].filter(({ entry }) => entry.id >= firstId)
+  }
+
+  #plot(entry: ReportedEntry): PlottedRead {
+    const { before, after } = entry.details
     const served = servedOf(entry)
-    const resource = resourceOf(entry)
-    const before = this.waiting.get(entry.id)
-    const cache = before?.cache ?? this.#cacheAt(resource, entry.time)
-    if (served === 'pending') {
-      this.waiting.set(entry.id, { entry, served, end: undefined, cache, value: cache })
-      return
-    }
-    this.waiting.delete(entry.id)
-    const end = entry.time + entry.durationMs
-    const isStored = served === 'storage' || served === 'fallback'
-    const value = isStored
-      ? this.#storageAt(end)
-      : served === 'waited' || (served === 'stale' && entry.waitedMs)
-        ? this.#cacheAt(resource, end)
-        : cache
-    this.plottedReads.push({ entry, served, end, cache, value })
+    const cache = before.cache ?? before.storage ?? valueAt(this.storage, entry.time)
+    if (after === undefined) return { entry, served, end: undefined, cache, value: cache }
+    const end = after.time
+    const storage = after.storage ?? valueAt(this.storage, end)
+    const bypassesCache = served === 'storage' || served === 'fallback' || served === 'direct'
+    const value = bypassesCache ? storage : (after.cache ?? (served === 'stale' ? cache : storage))
+    return { entry, served, end, cache, value }
   }
 
-  #drop(before: number): void {
+  #dropLines(before: number): void {
     const first = this.storage.findLastIndex(({ time }) => time <= before)
     if (first > 0) this.storage.splice(0, first)
-    if (this.behind.some(({ end = Infinity }) => end < before)) {
-      this.behind = this.behind.filter(({ end = Infinity }) => end >= before)
-    }
-    if (this.plottedReads.length > MAX_READS * 1.1) this.plottedReads = this.plottedReads.slice(-MAX_READS)
+    this.behind = this.behind.filter(({ end = Infinity }) => end >= before)
   }
 }
 
-/** Whether a cache may be behind storage. */
-function mayLag({ frozen, pending }: CacheStatus): boolean {
-  return frozen || pending > 0
+/** The value of a step function at `time`, or its first value if it starts later. */
+export function valueAt(steps: readonly Step[], time: number): number {
+  return (steps.findLast((step) => step.time <= time) ?? steps[0]!).value
+}
+
+function appendStep(steps: Step[], { time, value }: Step): void {
+  const last = steps.at(-1)
+  if (last?.value !== value) steps.push({ time: Math.max(time, last?.time ?? time), value })
+}
+
+/** The clock has whole milliseconds, in which the storage can advance several times. */
+function inOrder(a: Sighting, b: Sighting): number {
+  return a.time - b.time || (a.storage ?? 0) - (b.storage ?? 0)
+}
+
+function sightingsOf(entry: ReportedEntry): Sighting[] {
+  const { before, after } = entry.details
+  const arrival = { ...before, entry, isResponse: false }
+  return after ? [arrival, { ...after, entry, isResponse: true }] : [arrival]
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useId, useRef } from 'preact/hooks'
+import { useId, useLayoutEffect, useRef } from 'preact/hooks'
 import { useVirtualizer } from './virtualizer.ts'
 
 /** A column of a {@link Grid}. */
@@ -24,7 +24,7 @@ interface GridProps<T> {
   readonly isSelected: (row: T) => boolean
   readonly onSelect: (row: T) => void
   readonly classOf?: (row: T) => string
-  /** Whether the grid stays scrolled to the end as rows are appended. */
+  /** Whether the grid opens at its selected or last row, and stays at the end as rows are appended. */
   readonly isLog?: boolean
 }
 
@@ -54,6 +54,13 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
     ...(isLog && { anchorTo: 'end', followOnAppend: true }),
   })
   const selected = rows.findIndex(isSelected)
+  const hasOpened = useRef(false)
+  useLayoutEffect(() => {
+    // On a phone, the grid is hidden while a row's details are open, and cannot scroll yet.
+    if (!isLog || hasOpened.current || rows.length === 0 || scroll.current!.clientHeight === 0) return
+    hasOpened.current = true
+    virtualizer.scrollToIndex(selected < 0 ? rows.length - 1 : selected, { align: 'end' })
+  })
   const onKeyDown = (event: KeyboardEvent): void => {
     const page = Math.max(1, Math.floor(scroll.current!.clientHeight / rowPx) - 2)
     const last = rows.length - 1
