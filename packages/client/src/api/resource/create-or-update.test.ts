@@ -57,7 +57,7 @@ describe('tries', () => {
   })
 
   it.each([
-    [undefined, 5],
+    [undefined, 10],
     [1, 1],
     [7, 7],
   ])('of %s allows %i attempts, and is named in the conflict', async (tries, attempts) => {
