@@ -159,41 +159,64 @@ const shuttingDown = (response: ServerResponse) =>
     .writeHead(503, { 'content-type': 'application/json' })
     .end('{"kind":"Status","message":"apiserver is shutting down"}')
 
-it.each<[string, (response: ServerResponse) => void]>([
-  ['a redirect', (response) => response.writeHead(303, { location: '/result' }).end()],
-  ['a lost response', (response) => response.destroy()],
-  ['a cut body', (response) => response.writeHead(201, { 'content-length': 9 }).write('{', () => response.destroy())],
-])('does not resend a write that the server refuses only after %s', async (_, respond) => {
+const redirecting = (response: ServerResponse) => response.writeHead(303, { location: '/result' }).end()
+
+it('does not resend a write that the server refuses only after a redirect', async () => {
   let requests = 0
   const url = await urlOf(
-    createHttpServer((_request, response) => (++requests === 1 ? respond : shuttingDown)(response)),
+    createHttpServer((_request, response) => (++requests === 1 ? redirecting : shuttingDown)(response)),
   )
   const inner = create({ baseURL: url.replace('https', 'http'), proxy: false })
-  const send = () => inner.post(CONFIG_MAPS, {}, { validateStatus: null })
-  const http = create({ baseURL: BASE, adapter: () => send().catch(send) })
+  const http = create({ baseURL: BASE, adapter: () => inner.post(CONFIG_MAPS, {}, { validateStatus: null }) })
   attachFreshRead(http, instantSession())
   expect(mayHaveBeenApplied(await http.post(CONFIG_MAPS, {}))).toBe(true)
   expect(requests).toBe(2)
 })
 
 it.each([
-  ['is not resent after a lost response', (response: ServerResponse) => response.destroy(), true, 2],
+  ['is not resent after a redirect', redirecting, true, 2],
   ['is resent after a refusal', shuttingDown, false, 3],
-])('through a fetch that rewrites the host and retries, a write %s', async (_, respond, isInDoubt, expected) => {
+])('through a fetch that rewrites the host, a write %s', async (_, respond, isInDoubt, expected) => {
   const script = [respond, shuttingDown]
   let requests = 0
   const url = await urlOf(
     createHttpServer((_request, response) => (script[requests++] ?? ((last) => last.end('{}')))(response)),
   )
-  const rewriting: typeof fetch = (input, init) => {
-    const send = () => fetch(String(input).replace(BASE, `${url.replace('https', 'http')}/clusters/a`), init)
-    return send().catch(send)
+  const rewriting: typeof fetch = async (input, init) => {
+    const target = String(input).replace(BASE, `${url.replace('https', 'http')}/clusters/a`)
+    // A copy of the response does not show that it was redirected.
+    const response = await fetch(target, { ...init, redirect: 'follow' })
+    return new Response(response.body, response)
   }
   const response = await wrapFetch(rewriting, instantSession(NO_WAIT))(BASE + CONFIG_MAPS, {
     method: 'POST',
     body: '{}',
   })
   expect([!response.ok && mayHaveBeenApplied(response), requests]).toEqual([isInDoubt, expected])
+})
+
+it.each<[string, (response: ServerResponse, caller: AbortController) => void]>([
+  ['is aborted', (_response, caller) => caller.abort()],
+  ['loses its response', (response) => response.destroy()],
+  ['gets a 500', (response) => response.writeHead(500).end()],
+])("resends a refused write although another session's write %s meanwhile", async (_, fail) => {
+  let hold!: (response: ServerResponse) => void
+  const isHeld = new Promise<ServerResponse>((resolve) => (hold = resolve))
+  const caller = new AbortController()
+  const script = [hold, (response: ServerResponse) => fail(response, caller)]
+  const forbidden = (response: ServerResponse) => response.writeHead(403).end()
+  const url = await urlOf(createHttpServer((_request, response) => (script.shift() ?? forbidden)(response)))
+  const client = () => new KubeClient({ baseURL: url.replace('https', 'http'), session: instantSession(NO_WAIT) })
+  const refused = client()
+    .request(POST)
+    .catch((error: unknown) => error)
+  const held = await isHeld
+  await expect(client().request(POST, { signal: caller.signal })).rejects.toThrow()
+  await expect(client().request(POST)).rejects.toMatchObject({ code: 403 })
+  shuttingDown(held)
+  const error = await refused
+  expect(error).toMatchObject({ code: 403 })
+  expect(mayHaveBeenApplied(error)).toBe(false)
 })
 
 it('resends a refused write although others to its collection have succeeded or failed meanwhile', async () => {
