@@ -3,6 +3,9 @@ export type HeaderLookup = {
   get(name: string): unknown
 }
 
+/** The uid of the FlowSchema that the API server has assigned to a request. */
+export const FLOW_SCHEMA_HEADER = 'x-kubernetes-pf-flowschema-uid'
+
 /** A header's value, with repeated headers joined by commas; empty if it is absent. */
 export function headerValue(headers: HeaderLookup, name: string): string {
   const value = headers.get(name)

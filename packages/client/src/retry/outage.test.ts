@@ -13,6 +13,8 @@ const OK = configMap('a', '7')
 const OBJECT = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } } as const
 const THROTTLED = { status: 429, headers: { 'retry-after': '1' } }
 const DENIED = { status: 403, body: { kind: 'Status', message: 'User "jane" cannot get resource "configmaps"' } }
+const STARTING = { ...DENIED, headers: { 'x-kubernetes-pf-flowschema-uid': '' } }
+const READY = { ...DENIED, headers: { 'x-kubernetes-pf-flowschema-uid': 'f3c1' } }
 const ABSENT = { status: 404, body: { kind: 'Status', details: { name: 'freshread-probe' } } }
 const refused = (): never => {
   throw new TypeError('fetch failed', { cause: { code: 'ECONNREFUSED', syscall: 'connect' } })
@@ -101,15 +103,27 @@ describe.each<[string, (context: Context, options?: object) => Promise<unknown>]
     expect((await context.run(call(context))).error).toBeUndefined()
   })
 
-  it('also waits for them without a failed connection, if /readyz fails', async () => {
-    const context = start([DENIED, { status: 500 }, OK])
-    expect((await context.run(call(context))).error).toBeUndefined()
-    expect(context.sent[1]!.url).toBe(`${BASE}/readyz?freshread=probe`)
+  it.each([STARTING, { ...STARTING, body: 'Forbidden' }])(
+    'also waits for them without a failed connection, after %j',
+    async (denial) => {
+      const context = start([denial, denial, OK])
+      expect((await context.run(call(context))).error).toBeUndefined()
+    },
+  )
+
+  it.each([READY, DENIED])('sends nothing more after %j', async (denial) => {
+    const context = start([denial, OK])
+    expect(await context.run(call(context))).toMatchObject({ ms: 0, error: { code: 403 } })
+    expect(context.sent).toHaveLength(1)
+  })
+
+  it("returns a starting server's 403 at once with waitForServerMs: 0", async () => {
+    const context = start([STARTING, OK], { waitForServerMs: 0 })
+    expect(await context.run(call(context))).toMatchObject({ ms: 0, error: { code: 403 } })
   })
 
   it.each<[string, Step[], number]>([
-    ['at once if the server is ready', [DENIED, { body: 'ok' }], 0],
-    ['after ten seconds if /readyz is denied too', [DENIED], 12_000],
+    ['after ten seconds if the server always seems to be starting', [STARTING], 12_000],
     ['ten seconds after an outage', [refused, DENIED], 12_000],
     ['of a webhook at once', [refused, { status: 403, body: { kind: 'Status', message: 'denied the request' } }], 375],
   ])('returns a 403 %s', async (_title, script, maxMs) => {

@@ -111,6 +111,7 @@ describe('serve', () => {
     expect(answer.headers.get('access-control-allow-origin')).toBe('https://page.example')
     expect(answer.headers.get('access-control-expose-headers')).toContain('Retry-After')
     expect(answer.headers.get('access-control-expose-headers')).toContain('Server-Timing')
+    expect(answer.headers.get('access-control-expose-headers')).toContain('X-Kubernetes-PF-FlowSchema-UID')
     await answer.text()
   })
 

@@ -3,12 +3,13 @@ import { sendRawRequest } from '../../api/transport/raw-request.ts'
 import { transportOf } from '../../api/transport/transport.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'
+import { FLOW_SCHEMA_HEADER } from '../../protocol/headers.ts'
 import { asksForStream } from '../../protocol/request-path.ts'
 import { Refusal } from './refusal.ts'
 
 /** Only these headers are forwarded. Others could carry credentials, cookies, impersonation or the server's address. */
 const REQUEST_HEADERS: readonly string[] = ['accept', 'content-type']
-const RESPONSE_HEADERS: readonly string[] = ['content-type', 'retry-after', 'warning', 'audit-id']
+const RESPONSE_HEADERS: readonly string[] = ['content-type', 'retry-after', 'warning', 'audit-id', FLOW_SCHEMA_HEADER]
 
 const FIXED_HEADERS = {
   // A response is specific to one user, so it must not be cached.

@@ -143,6 +143,13 @@ describe.each(Object.entries(HOSTS))('from %s', (hostName, host) => {
     ])
   })
 
+  it("lets a page's session recognize the 403 of a starting server", async () => {
+    const { server, page } = await setUp(host)
+    const settings = page('jane').resource('v1', 'configmaps', { namespace: 'default' })
+    server.control.failNext({ status: 403, cause: 'ServerStarting' })
+    expect(await settings.create({ metadata: { name: 'a' } })).toMatchObject({ metadata: { name: 'a' } })
+  })
+
   it('forwards no other header in either direction', async () => {
     const { send, upstream } = await setUp(host)
     const secrets = { 'set-cookie': 'a=b', 'access-control-allow-origin': '*', 'content-encoding': 'gzip', via: 'lb' }

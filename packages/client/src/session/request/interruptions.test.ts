@@ -519,9 +519,9 @@ describe('on a working cluster', () => {
   })
 
   it("a refused impersonation does not delay another user's 403", async () => {
-    const { kube, at, clock } = start(({ user, path }) => {
+    const { kube, at, clock } = start(({ user }) => {
       if (user === 'Bearer a') return failure(403, 'User "a" cannot impersonate resource "users"')
-      return path.startsWith('/readyz') ? { body: 'ok' } : failure(403, 'User "b" cannot get resource "configmaps"')
+      return failure(403, 'User "b" cannot get resource "configmaps"')
     })
     at(0, () => mapsOf(kube, 'a').get('a'))
     const end = at(100, () => mapsOf(kube, 'b').get('a'))

@@ -49,9 +49,20 @@ it('retryAfterSeconds and message override the defaults of a ResourceVersionTooL
   expect(await list()).toMatchObject({ retryAfter: '3', body: expect.stringContaining('"message":"behind"') })
 })
 
+it.each([
+  ['ServerStarting', ''],
+  [undefined, null],
+] as const)('a 403 with the cause %s has the FlowSchema uid %j', async (given, uid) => {
+  server.control.failNext({ status: 403, cause: given })
+  const { status, headers } = await server.fetch(PATH)
+  expect(status).toBe(403)
+  expect(headers.get('x-kubernetes-pf-flowschema-uid')).toBe(uid)
+})
+
 it('rejects a fault with an unknown cause, or with a status that does not fit the cause', () => {
   expect(() => server.control.failNext({ status: 503, cause })).toThrow('needs the status 504 or 429, got 503')
-  expect(() => server.control.fail({ status: 504, cause: 'Slow' as never })).toThrow(`must be '${cause}', got Slow`)
+  expect(() => server.control.fail({ status: 504, cause: 'Slow' as never })).toThrow(`or 'ServerStarting', got Slow`)
+  expect(() => server.control.fail({ status: 503, cause: 'ServerStarting' })).toThrow('needs the status 403, got 503')
 })
 
 it('warns if ResourceVersionTooLarge is given as `reason` instead of `cause`, but still sends that reason', async () => {

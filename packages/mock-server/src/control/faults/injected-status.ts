@@ -6,6 +6,16 @@ import { printWarning } from '../../lib/terminal.ts'
 import type { StatusFault } from './request-fault.ts'
 
 const TOO_LARGE = 'ResourceVersionTooLarge'
+const STATUSES_BY_CAUSE: ReadonlyMap<unknown, readonly number[]> = new Map([
+  [TOO_LARGE, [504, 429]],
+  ['ServerStarting', [403]],
+])
+
+/** A starting server classifies requests with its built-in FlowSchemas and priority levels, which have no uid. */
+export const STARTING_HEADERS = {
+  'x-kubernetes-pf-flowschema-uid': '',
+  'x-kubernetes-pf-prioritylevel-uid': '',
+} as const
 
 /** The reasons that kube-apiserver sends (`apimachinery: pkg/apis/meta/v1: StatusReason`). */
 const REASONS: Readonly<Record<number, string>> = {
@@ -35,9 +45,11 @@ export function checkCause(method: string, { cause, reason, status }: StatusFaul
     )
   }
   if (cause === undefined) return
-  if (cause !== TOO_LARGE) throw new TypeError(`${method}: cause must be '${TOO_LARGE}', got ${String(cause)}`)
-  if (status !== 504 && status !== 429) {
-    throw new TypeError(`${method}: the cause ${TOO_LARGE} needs the status 504 or 429, got ${status}`)
+  const statuses = STATUSES_BY_CAUSE.get(cause)
+  if (!statuses)
+    throw new TypeError(`${method}: cause must be '${TOO_LARGE}' or 'ServerStarting', got ${String(cause)}`)
+  if (!statuses.includes(status)) {
+    throw new TypeError(`${method}: the cause ${cause} needs the status ${statuses.join(' or ')}, got ${status}`)
   }
 }
 

@@ -1,4 +1,4 @@
-const EXPOSED = 'Retry-After, Warning, Server-Timing, Audit-Id, Location'
+const EXPOSED = 'Retry-After, Warning, Server-Timing, Audit-Id, Location, X-Kubernetes-PF-FlowSchema-UID'
 const METHODS = 'GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS'
 
 /** Whether a request is a CORS preflight. */

@@ -37,6 +37,21 @@ test('responses name the first matching FlowSchema and its priority level', asyn
   expect(await classified(`${pods}?watch=1&timeoutSeconds=1`, as('jane'))).toEqual(['global-default', 'global-default'])
 })
 
+test.each<[string, (control: typeof server.control) => unknown]>([
+  ['its creation', () => {}],
+  ['a reset', (control) => control.reset()],
+  ['a restart', (control) => control.restart()],
+  ['an outage', (control) => control.outage()()],
+])("a denial during %s does not look like a starting server's", async (_, interrupt) => {
+  const denying = createKubeServer({ authorize: ({ user }) => user.username !== 'jane' })
+  onTestFinished(() => denying.close())
+  const interrupted = interrupt(denying.control)
+  const { status, headers } = await denying.fetch('/api/v1/pods', { headers: as('jane') })
+  expect(status).toBe(403)
+  expect(headers.get('x-kubernetes-pf-flowschema-uid')).toMatch(/./)
+  await interrupted
+})
+
 test('a FlowSchema for a path applies only to its verbs', async () => {
   const uidFor = async (method: string): Promise<string | null> =>
     (await server.fetch('/healthz', { method, headers: as('jane') })).headers.get('x-kubernetes-pf-flowschema-uid')
