@@ -51,6 +51,127 @@ describe('Delete and recreate', () => {
   })
 })
 
+describe('Create or replace', () => {
+  const REPLACE = task('const settings')
+  const WANTED = { theme: 'dark' }
+
+  async function start() {
+    const cluster = await startSampleCluster()
+    await run(task("kind: 'ResourceQuota'"))
+    return { ...cluster, configMaps: cluster.kube.resource('v1', 'configmaps', { namespace }) }
+  }
+
+  test('rejects a bad name', async () => {
+    await start()
+    await expect(run(REPLACE.replace("'settings'", "'My Settings'"))).rejects.toMatchObject({ code: 422 })
+    await expect(run(REPLACE.replace("'settings'", "'../secrets/a'"))).rejects.toThrow('name')
+  })
+
+  test('changes nothing in a second run', async () => {
+    const { configMaps } = await start()
+    await run(REPLACE)
+    const first = await configMaps.get('settings')
+    await run(REPLACE)
+    expect(await configMaps.get('settings')).toEqual(first)
+  })
+
+  test('replaces the data and labels, and keeps the finalizers', async () => {
+    const { configMaps } = await start()
+    const finalizers = ['example.com/keep']
+    await configMaps.create({ metadata: { name: 'settings', labels: { a: 'b' }, finalizers }, data: { old: '1' } })
+    await run(REPLACE)
+    const { data, metadata } = await configMaps.get('settings')
+    expect(data).toEqual(WANTED)
+    expect(metadata?.labels).toBeUndefined()
+    expect(metadata?.finalizers).toEqual(finalizers)
+  })
+
+  test.each(['create', 'update'])('outlasts a second writer just before its %s', async (verb) => {
+    const { server, configMaps } = await start()
+    const write = (rival: string) =>
+      configMaps.apply({ metadata: { name: 'settings' }, data: { rival } }, { fieldManager: 'rival' })
+    if (verb === 'update') await write('1')
+    server.control.failNext(() => write('2').then(() => undefined), { verb, resource: 'configmaps' })
+    await run(REPLACE)
+    expect(server.journal.writes({ verb, resource: 'configmaps', status: 409 })).toHaveLength(1)
+    expect((await configMaps.get('settings')).data).toEqual(WANTED)
+  })
+
+  test('can be repeated after a lost response', async () => {
+    const { server, configMaps } = await start()
+    server.control.disruptNext({ effect: 'now', status: 504, match: { verb: 'create', resource: 'configmaps' } })
+    await expect(run(REPLACE)).rejects.toMatchObject({ code: 504 })
+    await run(REPLACE)
+    expect((await configMaps.get('settings')).data).toEqual(WANTED)
+  })
+})
+
+describe('Stop a workload', () => {
+  const STOP = task('const stopped')
+  const spec = { containers: [{ name: 'web', image: 'web' }] }
+
+  /** Starts a server without controllers, whose Deployment reports a complete scale to 0 while its pod remains. */
+  async function startWithSlowPod() {
+    const cluster = await startSampleCluster()
+    await run(task("kind: 'ResourceQuota'"))
+    const deployments = cluster.kube.resource('apps/v1', 'deployments', { namespace })
+    const pods = cluster.kube.resource('v1', 'pods', { namespace })
+    const labels = { app: 'web' }
+    const template = { metadata: { labels }, spec }
+    await deployments.create({ metadata: { name: 'web' }, spec: { selector: { matchLabels: labels }, template } })
+    await deployments.status.patch('web', { status: { observedGeneration: 2 } })
+    const addPod = (name: string) => pods.create({ metadata: { name, labels }, spec })
+    await addPod('web-1')
+    const waitsFor = (name: string) => expect.poll(() => cluster.server.journal.reads({ resource: 'pods', name })).not.toEqual([])
+    return { ...cluster, pods, addPod, waitsFor }
+  }
+
+  test('rejects a bad name', async () => {
+    await startSampleCluster()
+    await expect(run(STOP.replaceAll("'web'", "'wep'"))).rejects.toMatchObject({ code: 404 })
+  })
+
+  test('leaves no pod, under lag and throttling, and can run twice', async () => {
+    const { server, names } = await startDeployed()
+    server.control.lag(200)
+    server.control.failNext({ status: 429, retryAfterSeconds: 1, match: { verb: 'list', resource: 'pods' } })
+    await run(STOP)
+    expect(await names('pods')).not.toContainEqual(expect.stringMatching(/^web-/))
+    await run(STOP)
+  })
+
+  test('times out while a pod runs, although the rollout is complete', async () => {
+    await startWithSlowPod()
+    const waiting = run(STOP.replace('pod, timeoutMs', 'pod, timeoutMs: 500'))
+    await expect(waiting).rejects.toMatchObject({ name: 'TimeoutError', message: expect.stringContaining('web-1') })
+  })
+
+  test('also waits for a pod that appears meanwhile', async () => {
+    const { pods, addPod, waitsFor } = await startWithSlowPod()
+    const stopping = run(STOP)
+    await waitsFor('web-1')
+    await addPod('web-2')
+    await pods.delete('web-1')
+    await waitsFor('web-2')
+    await pods.delete('web-2')
+    await stopping
+  })
+
+  test("ignores an evicted pod, and another workload's", async () => {
+    const { pods, names } = await startWithSlowPod()
+    await pods.status.patch('web-1', { status: { phase: 'Failed', reason: 'Evicted' } })
+    await pods.create({ metadata: { name: 'other', labels: { app: 'other' } }, spec })
+    await run(STOP)
+    expect(await names('pods')).toEqual(['other', 'web-1'])
+  })
+})
+
+test('a missing license is no error', async () => {
+  const { printed } = await startSampleCluster()
+  await run(task('isForbidden(error)'))
+  expect(printed).toEqual(['There is no license'])
+})
+
 test('a repeat after a lost response starts no second Job', async () => {
   const { server, names } = await startDeployed()
   server.control.disruptNext({ effect: 'now', status: 504, match: { verb: 'create', resource: 'jobs' } })
@@ -61,7 +182,7 @@ test('a repeat after a lost response starts no second Job', async () => {
 
 test('the wait for a state does not accept the old pods', async () => {
   const { server, deployments } = await startDeployed()
-  await run(task('scale.patch'), task('readyReplicas'))
+  await run(task('replicas: 3'), task('readyReplicas'))
   const template = { spec: { containers: [{ name: 'web', image: 'missing' }] } }
   await deployments.patch('web', { spec: { template } }, 'strategic')
   await server.cluster.settled()
@@ -91,7 +212,7 @@ test('an empty list of admins gets no empty name', async () => {
     metadata: { name: 'access', namespace },
     data: { admins: '' },
   })
-  await run(task('createOrUpdate'))
+  await run(task('const admins'))
   expect(printed).toEqual(["{ admins: 'ann,bob,eve' }"])
 })
 

@@ -49,6 +49,10 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
       before.password = (await secrets.patch('database', { stringData: { user: 'shop' } })).data!['password']!
       expect(atob(before.password)).toHaveLength(36)
     },
+    async 'Create or replace'() {
+      const settings = await kube.resource('v1', 'configmaps', { namespace: NAMESPACE }).get('settings')
+      expect(settings.data).toEqual({ theme: 'dark' })
+    },
     async Deploy() {
       expect((await web()).status?.readyReplicas).toBe(1)
     },
@@ -97,6 +101,9 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
       await server.cluster.settled()
       expect(await server.dump('cronjobs')).toMatchObject([{ status: { lastSuccessfulTime: expect.any(String) } }])
       before.uid = (await web()).metadata!.uid!
+    },
+    async 'Stop a workload'() {
+      expect((await server.dump('pods')).filter(({ metadata }) => metadata?.labels?.['app'] === 'web')).toEqual([])
     },
     async 'Delete and recreate'() {
       expect((await web()).metadata?.uid).not.toBe(before.uid)
