@@ -13,6 +13,8 @@ export interface Interruption {
   /** @param count the number of requests that have failed so far */
   faultAt(elapsedMs: number, count: number, path: string): Fault | undefined
   readonly retryAfterSeconds?: number
+  /** The headers of a 403. */
+  readonly denialHeaders?: Readonly<Record<string, string>>
   /** A gateway responds, so a failed write may have been applied. */
   readonly hasGateway?: boolean
 }
@@ -50,6 +52,12 @@ export const INTERRUPTIONS: readonly Interruption[] = [
   throttling(20, 5),
   restart('refused'),
   restart(502),
+  {
+    name: "a starting replica's 403s, without an outage",
+    needs: { startUp: 3000 },
+    faultAt: (ms) => (ms < 3000 ? 403 : undefined),
+    denialHeaders: { 'x-kubernetes-pf-flowschema-uid': '' },
+  },
   {
     name: 'three 429s and a 503',
     needs: { throttling: 3000, outage: 1 },
@@ -108,7 +116,11 @@ function statusResponse(code: number, reason: string, message: string, headers =
   return Response.json(status, { status: code, headers })
 }
 
-export function responseOf(fault: Exclude<Fault, 'refused'>, path: string, retryAfterSeconds = 1): Response {
+export function responseOf(
+  fault: Exclude<Fault, 'refused'>,
+  path: string,
+  { retryAfterSeconds = 1, denialHeaders }: Partial<Interruption> = {},
+): Response {
   if (fault === 429) {
     const headers = { ...throttled.headers, 'retry-after': String(retryAfterSeconds) }
     return new Response(throttled.body, { status: throttled.status, headers })
@@ -116,7 +128,7 @@ export function responseOf(fault: Exclude<Fault, 'refused'>, path: string, retry
   if (fault === 403) {
     const target = /^\/(api\/v1|apis\/[^/]+\/[^/]+)\/(namespaces\/[^/]+\/)?(?<resource>[^/]+)/.exec(path)?.groups
     const subject = target ? `resource "${target['resource']}" in API group ""` : `path "${path}"`
-    return statusResponse(fault, 'Forbidden', `forbidden: User "checker" cannot get ${subject}`)
+    return statusResponse(fault, 'Forbidden', `forbidden: User "checker" cannot get ${subject}`, denialHeaders)
   }
   const title = fault === 502 ? '502 Bad Gateway' : '503 Service Unavailable'
   return new Response(`<html><body><h1>${title}</h1></body></html>`, {

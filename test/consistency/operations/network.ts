@@ -101,7 +101,7 @@ export class Network extends EventEmitter {
     if (!fault) return undefined
     this.#failures++
     if (fault === 'refused') return new TypeError('fetch failed', { cause: refusedConnection() })
-    return responseOf(fault, pathname, this.#interruption?.retryAfterSeconds)
+    return responseOf(fault, pathname, this.#interruption)
   }
 }
 

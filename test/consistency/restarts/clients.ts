@@ -152,11 +152,14 @@ export const STACKS: Readonly<Record<string, Stack>> = {
     create: (target, session) =>
       overUndici(target, new RetryAgent(new Agent().compose(freshReadInterceptor(session)), RETRY_AGENT)),
   },
+  // A transport below the session may retry only reads, because the session cannot see a write's earlier attempts.
   'RetryAgent below': {
     create: (target, session) =>
       overUndici(
         target,
-        new RetryAgent(new Agent(), { ...RETRY_AGENT, maxRetries: 2 }).compose(freshReadInterceptor(session)),
+        new RetryAgent(new Agent(), { ...RETRY_AGENT, maxRetries: 2, methods: ['GET'] }).compose(
+          freshReadInterceptor(session),
+        ),
       ),
   },
 }
