@@ -65,6 +65,8 @@ function configOf(mode: 'served' | 'site', outDir: string): InlineConfig {
       // Preloading needs a document, which the lab's worker lacks.
       modulePreload: false,
       reportCompressedSize: false,
+      // The client loads its YAML parser on demand, and the editor needs it at once.
+      rolldownOptions: { checks: { ineffectiveDynamicImport: false } },
       // What is built in is copied with it, and wants its notice to be.
       license: { fileName: 'licenses.md' },
     },

@@ -65,6 +65,7 @@ describe('saveText', () => {
   test.each<[string, (text: string) => string, string]>([
     ['a misspelled key', (text) => text.replace(' env:', ' envs:'), 'unknown field'],
     ['a repeated key', (text) => text.replace(/^( +)image: web$/m, '$&\n$1env: []'), 'repeats the key "env"'],
+    ['a copy of another version', (text) => text.replace('resourceVersion: "', '$&1'), 'from another version'],
     ['an empty text', () => '', 'exactly one object'],
     ['a second object', (text) => `${text}---\n${text}`, 'exactly one object'],
   ])('refuses %s', async (_, edit, message) => {

@@ -1,6 +1,8 @@
 // The Objects tab, in Chromium.
+import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
-import { openDashboard, POLL, setUpBrowser } from './dashboard.ts'
+import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { configMap, openObjects, WIDGETS } from './editing.ts'
 import { startWithConfigMaps, startWithPods } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -21,9 +23,8 @@ describe.skipIf(!hasBrowser)('objects', () => {
   })
 
   it('edits, creates and deletes objects, and highlights changed rows', async () => {
-    const { url, server } = await startWithConfigMaps(3)
-    const { page, button, violations } = await openDashboard(url, { hash: 'objects' })
-    await page.getByLabel('Resource').selectOption('configmaps')
+    const maps = ['map-0000', 'map-0001'].map((name) => configMap(name))
+    const { page, server, button, violations } = await openObjects(maps, 'configmaps')
     const objects = page.getByRole('grid')
     await objects.getByText('map-0001').click()
     const text = page.getByRole('textbox', { name: 'map-0001 as YAML' })
@@ -36,6 +37,7 @@ describe.skipIf(!hasBrowser)('objects', () => {
     await page.locator('.is-lit').getByText('map-0001').waitFor()
     const stored = await server.fetch('/api/v1/namespaces/default/configmaps/map-0001')
     expect(await stored.json()).toMatchObject({ data: { level: 'debug' } })
+    page.once('dialog', (dialog) => void dialog.accept())
     await button('Delete').click()
     await objects.getByText('map-0001').waitFor({ state: 'detached' })
     await page.getByLabel('Filter objects').fill('example')
@@ -72,5 +74,70 @@ describe.skipIf(!hasBrowser)('objects', () => {
     await page.getByLabel('Previous').check()
     await page.getByText('previous terminated container').waitFor()
     expect(server.journal.entries()).toHaveLength(requests)
+  })
+
+  it('offers a new CRD, and follows a reset of the server', async () => {
+    const { page, server, kube, row, select } = await openObjects([configMap('old')], 'configmaps')
+    await row('old').waitFor()
+    await kube.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions').create(WIDGETS)
+    await select('widgets.example.com')
+    await server.load({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'gear' } })
+    await row('gear').waitFor()
+    await server.reset()
+    await page.getByRole('option', { name: 'widgets.example.com' }).waitFor({ state: 'detached' })
+    await row('kube-system').waitFor()
+    expect(await row('gear').count()).toBe(0)
+  })
+
+  it('replaces the objects after a reset that reaches the same resourceVersion again', async () => {
+    const { server, row } = await openObjects([configMap('old')], 'configmaps')
+    await row('old').waitFor()
+    await server.reset()
+    await server.load(configMap('new'))
+    await row('new').waitFor()
+    expect(await row('old').count()).toBe(0)
+  })
+
+  it('advances ages while nothing changes', async () => {
+    const clock = new FakeClock()
+    const { url, server } = await startServer({ clock })
+    await server.load(configMap('a'))
+    const { page, row } = await openDashboard(url, { hash: 'objects' })
+    await page.getByLabel('Resource').selectOption('configmaps')
+    await row('a').getByText('0s').waitFor()
+    await clock.step(90_000)
+    await row('a').getByText('90s').waitFor()
+  })
+
+  it('opens no watch, and leaves the journal and the faults to other clients', async () => {
+    const { page, server, button, row, editor } = await openObjects([configMap('a')], 'namespaces')
+    const watches: string[] = []
+    page.on('request', (request) => request.url().includes('watch=') && watches.push(request.url()))
+    server.journal.clear()
+    server.control.failNext({ status: 500, times: 1 })
+    await page.getByLabel('Resource').selectOption('configmaps')
+    await row('a').click()
+    await editor.getByText('apiVersion').waitFor()
+    await button('Events').click()
+    await page.getByText('No Events.').waitFor()
+    expect(watches).toEqual([])
+    expect(server.journal.entries()).toEqual([])
+    expect((await server.fetch('/api/v1/configmaps')).status).toBe(500)
+  })
+
+  it('shows an Event without a uid, unless it is older than the object', async () => {
+    const event = (name: string, lastTimestamp: string) => ({
+      apiVersion: 'v1',
+      kind: 'Event',
+      metadata: { name },
+      involvedObject: { kind: 'ConfigMap', namespace: 'default', name: 'a' },
+      message: name,
+      lastTimestamp,
+    })
+    const events = [event('earlier', '2001-01-01T00:00:00Z'), event('later', '2101-01-01T00:00:00Z')]
+    const { page, button, openObject } = await openObjects([configMap('a'), ...events], 'configmaps')
+    await openObject('a')
+    await button('Events').click()
+    await expect.poll(() => page.locator('.events p').allTextContents(), POLL).toEqual(['later'])
   })
 })

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { openDashboard, POLL, setUpBrowser } from './dashboard.ts'
 import { crashingDeployment, DEMO_WORKLOADS, demoWorkloads, workload } from './demo-workloads.ts'
+import { answerQuestions, openWorkloads } from './editing.ts'
 import { LONG_NAME, startKind } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -67,9 +68,79 @@ describe.skipIf(!hasBrowser)('workloads', () => {
 
   it('deletes an object as the admin', async () => {
     const { url, server } = await startKind(demoWorkloads('seed'))
-    const { button, row } = await openDashboard(url)
+    const { page, button, row } = await openDashboard(url)
     await row('seed').click()
+    answerQuestions(page, true)
     await button('Delete').click()
     await expect.poll(() => server.journal.entries(), POLL).toMatchObject([{ verb: 'delete', status: 200 }])
+  })
+
+  it("deletes a Job's pod with the Job", async () => {
+    const { page, server, kube, button, openObject } = await openWorkloads(demoWorkloads('seed'))
+    const pods = async () => (await kube.resource('v1', 'pods', { namespace: 'default' }).list().all()).items
+    expect(await pods()).toHaveLength(1)
+    await openObject('seed')
+    answerQuestions(page, true)
+    await button('Delete').click()
+    await page.getByRole('article').waitFor({ state: 'detached' })
+    await server.cluster.settled()
+    expect(await pods()).toEqual([])
+  })
+
+  it('stays on a pod that has disappeared, and offers no Delete', async () => {
+    const { page, kube, button, openObject } = await openWorkloads([workload('Deployment', 'web')])
+    const pods = kube.resource('v1', 'pods', { namespace: 'default' })
+    const { name } = (await pods.list().all()).items[0]!.metadata
+    await openObject('web')
+    const objects = page.getByRole('combobox', { name: 'Object' })
+    await objects.selectOption(`Pod ${name}`)
+    await page.getByRole('textbox').getByText('kind: Pod').first().waitFor()
+    await pods.delete(name, { gracePeriodSeconds: 0 })
+    await page.getByText('This object has been deleted.').waitFor()
+    // The replacement shows that the list has followed.
+    await expect.poll(() => objects.getByRole('option', { name: /^Pod / }).count(), POLL).toBe(2)
+    expect(await page.getByRole('article').getByRole('heading').textContent()).toBe(name)
+    expect(await button('Delete').isDisabled()).toBe(true)
+  })
+
+  it('keeps unsaved text of a workload that has been deleted', async () => {
+    const { page, kube, button, row, editor, openObject, paste } = await openWorkloads([workload('Deployment', 'web')])
+    await openObject('web')
+    await paste('# an hour of work')
+    await kube.resource('apps/v1', 'deployments', { namespace: 'default' }).delete('web')
+    await page.getByText('no workloads yet').waitFor()
+    await button('Close the object').click()
+    await button('Deployment default/web').click()
+    expect(await editor.innerText()).toBe('# an hour of work')
+    expect(await row('web').count()).toBe(0)
+  })
+
+  it("shows a recreated Deployment's own Events, with their times", async () => {
+    const { page, server, kube, button, openObject } = await openWorkloads([
+      workload('Deployment', 'web', { replicas: 2 }),
+    ])
+    await openObject('web')
+    await button('Events').click()
+    const events = page.getByRole('list', { name: 'Events' }).getByRole('listitem')
+    await events.getByText('from 0 to 2').waitFor()
+    await kube.resource('apps/v1', 'deployments', { namespace: 'default' }).delete('web')
+    await server.cluster.settled()
+    await server.load(workload('Deployment', 'web', { replicas: 3 }))
+    await events.getByText('from 0 to 3').waitFor()
+    expect(await events.allTextContents()).toEqual([expect.stringMatching(/×1, \d+s agoScaled up .* to 3$/)])
+  })
+
+  it.each([
+    [1000, 0],
+    [1001, 1],
+  ])('shows the end of a log of %i lines, with %i notices that it is cut', async (lines, notices) => {
+    const script = `echo "${Array.from({ length: lines }, (_, index) => `line ${index + 1}`).join('\n')}"; exit 1`
+    const job = workload('Job', 'chatty', { backoffLimit: 0 }, { image: 'busybox', command: ['sh', '-c', script] })
+    const { page, row } = await openWorkloads([job])
+    await row('chatty').getByText('failing').click()
+    const shown = (await page.getByRole('log').textContent())!.trimEnd().split('\n')
+    expect(shown).toHaveLength(1000)
+    expect(shown.at(-1)).toBe(`line ${lines}`)
+    expect(await page.getByText('cut to its last 1,000 lines').count()).toBe(notices)
   })
 })

@@ -105,3 +105,10 @@ test('a workload is stale if the cache shows one of its pods in an older state',
   await server.fetch('/api/v1/namespaces/default/pods/a-0', { method: 'DELETE' })
   expect(await row('a')).toMatchObject({ difference: 'changed' })
 })
+
+test('a workload names the finalizer that blocks its deletion', async () => {
+  const metadata = { name: 'a', finalizers: ['example.com/backup'] }
+  const { server, row } = await start([{ ...workload('Deployment', 'a'), metadata }])
+  await server.fetch('/apis/apps/v1/namespaces/default/deployments/a', { method: 'DELETE' })
+  expect(await row('a')).toMatchObject({ reason: 'Terminating, blocked by the finalizer example.com/backup' })
+})

@@ -1,126 +1,88 @@
+import type { KubeObject } from '@freshread/client'
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
-import { useEffect, useRef } from 'preact/hooks'
-import { ensureOk } from '../cluster.ts'
 import { usePage } from '../page.ts'
-import { createEditor, type Editor } from '../ui/editor.ts'
+import { useReloaded } from '../ui/use-reloaded.ts'
+import { findStored } from './client.ts'
+import { deletionQuestion, explainTermination } from './deletion.ts'
+import type { Draft } from './draft.ts'
 import { ObjectEvents } from './object-events.tsx'
 import { PodLog } from './pod-log.tsx'
-import { pathOf, type ListedResource, type Named } from './resources.ts'
+import { YamlEditor } from './yaml-editor.tsx'
+import './objects.css'
 
-const YAML = 'application/yaml'
-
-/** An object's YAML, Events and logs. Edits are ordinary requests: they are journaled, and faults apply. */
-export function Manifest({
-  resource,
-  object,
-  onClose,
-  onCreated,
-  logs,
-  initialView = 'YAML',
-  children,
-}: {
-  readonly resource: ListedResource
-  /** The object to show, or `undefined` to create one. */
-  readonly object: Named | undefined
-  readonly onClose: () => void
-  readonly onCreated?: (created: Named) => void
+interface ManifestProps {
+  /** Use the draft's `id` as the element's key. */
+  readonly draft: Draft
+  /** Asks the panel to show another draft, or none, if it still shows `draft`. */
+  readonly onReplace: (next: Draft | undefined) => void
   /** The Logs view of an object that owns pods. A pod shows its own log. */
   readonly logs?: JSX.Element | undefined
   readonly initialView?: 'YAML' | 'Logs'
   /** Shown below the heading. */
   readonly children?: ComponentChildren
-}): JSX.Element {
+}
+
+/** An object's YAML, Events and logs. Edits are ordinary requests: they are journaled, and faults apply. */
+export function Manifest({ draft, onReplace, logs, initialView = 'YAML', children }: ManifestProps): JSX.Element {
   const { cluster } = usePage()
-  const host = useRef<HTMLDivElement>(null)
-  const editor = useRef<Editor>(undefined)
-  const outcome = useSignal<{ readonly text: string; readonly isBad: boolean } | undefined>(undefined)
+  const { resource, object } = draft
+  const original = draft.original.value
+  const outcome = draft.outcome.value
+  const isBusy = draft.isBusy.value
+  // It starts again with each `original`, so that it is never the older of the two.
+  const { value: stored } = useReloaded(async () => object && findStored(cluster, resource, object), [original])
   const view = useSignal<string>(initialView)
-  const logView =
-    object && resource.name === 'pods' ? <PodLog path={pathOf(resource, object.namespace, object.name)} /> : logs
+  const logView = object && resource.name === 'pods' ? <PodLog pod={object} /> : logs
   const views = logView ? ['YAML', 'Events', 'Logs'] : ['YAML', 'Events']
-  const title = object?.name ?? `New ${resource.kind}`
+  const title = object?.name ?? draft.label
+  const isGone = stored !== undefined && stored?.metadata!.uid !== original?.metadata!.uid
+  const notice = isBusy ? undefined : noticeOf(original, stored)
+  const latest = stored ?? original
 
-  const run = async (action: () => Promise<string>): Promise<void> => {
-    try {
-      outcome.value = { text: await action(), isBad: false }
-    } catch (error) {
-      outcome.value = { text: (error as Error).message, isBad: true }
-    }
+  const submit = async (): Promise<void> => {
+    if (original) return draft.save()
+    const created = object ? undefined : await draft.create()
+    if (created) onReplace(created)
   }
-  const read = async (): Promise<string> => {
-    if (object === undefined) return draftOf(resource)
-    const path = pathOf(resource, object.namespace, object.name)
-    // Error messages are parsed only from JSON, so repeat a failed read in that format.
-    const response = await cluster.unseen(path, { headers: { accept: YAML } }).catch(() => cluster.unseen(path))
-    return withoutManagedFields(await response.text())
+  const reload = async (): Promise<void> => {
+    if (!draft.isUnsaved || confirm(`Discard your unsaved text for ${draft.label}?`)) await draft.reload()
   }
-  const load = (): Promise<void> =>
-    run(async () => {
-      editor.current!.setText(await read())
-      return ''
-    })
-  useEffect(() => {
-    const instance = (editor.current = createEditor(host.current!, `${title} as YAML`, () => void apply()))
-    void load()
-    return () => instance.destroy()
-  }, [])
-
-  const send = async (method: string, path: string, body?: string): Promise<string> => {
-    const headers = { accept: YAML, 'content-type': YAML }
-    return (await ensureOk(cluster.fetch(path, { method, headers, ...(body !== undefined && { body }) }))).text()
+  const remove = async (): Promise<void> => {
+    if (confirm(deletionQuestion(resource.name, draft.label)) && (await draft.delete())) onReplace(undefined)
   }
-  const apply = (): Promise<void> =>
-    run(async () => {
-      const text = editor.current!.text()
-      if (object === undefined) {
-        const written = await send('POST', pathOf(resource, namespaceIn(text)), text)
-        onCreated?.({
-          namespace: resource.isNamespaced ? namespaceIn(written) : '',
-          name: metadataIn(written, 'name')!,
-        })
-        return ''
-      }
-      const written = await send('PUT', pathOf(resource, object.namespace, object.name), text)
-      editor.current!.setText(withoutManagedFields(written))
-      return `Stored as version ${metadataIn(written, 'resourceVersion')}`
-    })
-  const remove = (): Promise<void> =>
-    run(async () => {
-      await send('DELETE', pathOf(resource, object!.namespace, object!.name))
-      onClose()
-      return ''
-    })
 
   return (
-    <article class="exchange manifest" aria-label={title}>
-      <header>
+    <article class="exchange manifest" aria-label={title} aria-busy={isBusy}>
+      <header onClickCapture={ignoreRepeatedClick}>
         <h2>{title}</h2>
         {view.value === 'YAML' && (
-          <>
-            <button type="button" class="primary" title="Ctrl+Enter" onClick={apply}>
-              {object === undefined ? 'Create' : 'Apply'}
-            </button>
-            {object !== undefined && (
-              <button type="button" title="Reload from storage" onClick={load}>
-                Reload
-              </button>
-            )}
-          </>
+          <button type="button" class="primary" title="Ctrl+Enter" disabled={object && !original} onClick={submit}>
+            {object ? 'Apply' : 'Create'}
+          </button>
         )}
-        {object !== undefined && (
-          <button type="button" onClick={remove}>
+        <button type="button" title={object && 'Reload from storage'} onClick={reload}>
+          {object ? 'Reload' : 'Discard'}
+        </button>
+        {object && (
+          <button type="button" disabled={!original || isGone || isBusy} onClick={remove}>
             Delete
           </button>
         )}
-        <button type="button" aria-label="Close the object" onClick={onClose}>
+        <button type="button" aria-label="Close the object" onClick={() => onReplace(undefined)}>
           ×
         </button>
       </header>
       {children}
-      <p role="status" class={outcome.value?.isBad ? 'bad' : 'weak'}>
-        {outcome.value?.text}
+      {latest?.metadata!.deletionTimestamp && stored !== null && <p class="notice">{explainTermination(latest)}</p>}
+      <p role="status" class={outcome?.isBad ? 'bad' : 'weak'} tabIndex={outcome?.isBad ? 0 : undefined}>
+        {outcome?.text}
       </p>
+      {outcome?.conflict && (
+        <button type="button" class="overwrite" onClick={() => draft.save(outcome.conflict)}>
+          Overwrite these changes
+        </button>
+      )}
       {object && (
         <div class="views" role="group" aria-label="View">
           {views.map((name) => (
@@ -130,29 +92,25 @@ export function Manifest({
           ))}
         </div>
       )}
-      <div ref={host} class="editor" hidden={view.value !== 'YAML'} />
-      {object && view.value === 'Events' && <ObjectEvents kind={resource.kind} object={object} />}
+      <YamlEditor draft={draft} label={`${title} as YAML`} hidden={view.value !== 'YAML'} onSubmit={submit} />
+      {latest && view.value === 'Events' && <ObjectEvents object={latest} />}
       {view.value === 'Logs' && logView}
+      {notice && (isGone || view.value === 'YAML') && <p class="notice">{notice}</p>}
     </article>
   )
 }
 
-function draftOf({ apiVersion, kind, isNamespaced }: ListedResource): string {
-  const namespace = isNamespaced ? '  namespace: default\n' : ''
-  return `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n${namespace}  name: example\n`
+/** The first click of a double click can put another button under the pointer. */
+function ignoreRepeatedClick(event: MouseEvent): void {
+  if (event.detail > 1) event.stopPropagation()
 }
 
-/** Removes `managedFields`, which would dominate the YAML. An update that omits the field leaves it unchanged. */
-function withoutManagedFields(yaml: string): string {
-  return yaml.replace(/^ {2}managedFields:\n(?: {2}- .*\n| {4,}.*\n)*/m, '')
-}
-
-/** Reads a metadata field from block-style YAML. */
-function metadataIn(yaml: string, field: string): string | undefined {
-  const [, metadata = ''] = /^metadata:\n((?: +.*\n?)*)/m.exec(yaml) ?? []
-  return new RegExp(`^ {2}${field}: *["']?([^"'\\s]+)`, 'm').exec(metadata)?.[1]
-}
-
-function namespaceIn(yaml: string): string {
-  return metadataIn(yaml, 'namespace') ?? 'default'
+/** Says how storage differs from the version in the editor. `stored` is `null` if the object does not exist. */
+function noticeOf(original: KubeObject | undefined, stored: KubeObject | null | undefined): string | undefined {
+  if (stored === null) return 'This object has been deleted.'
+  if (!original || !stored) return undefined
+  const [opened, current] = [original.metadata!, stored.metadata!]
+  if (current.uid !== opened.uid) return 'This object was deleted and created again. Reload shows the new YAML.'
+  if (current.resourceVersion === opened.resourceVersion) return undefined
+  return 'This object has changed since you opened it. Apply keeps those changes, and Reload shows them.'
 }

@@ -1,45 +1,62 @@
-import { matchFields } from '@freshread/client'
+import { type KubeObject, matchFields } from '@freshread/client'
+import type { Event } from '@freshread/client/types'
 import type { JSX } from 'preact'
-import { useEffect, useMemo } from 'preact/hooks'
+// Ages are formatted as in the server's Tables.
+import { formatAge } from '../../../client/src/api/resource/format-age.ts'
+import type { Cluster } from '../cluster.ts'
 import { usePage } from '../page.ts'
-import { keyOf, ObjectTable, type TableRow } from './object-table.ts'
-import type { Named } from './resources.ts'
+import { useReloaded } from '../ui/use-reloaded.ts'
+import { clientOf } from './client.ts'
+import { namedOf } from './resources.ts'
 
 /** The Events about one object, kept up to date, with the latest first. */
-export function ObjectEvents({ kind, object }: { readonly kind: string; readonly object: Named }): JSX.Element {
-  const { cluster } = usePage()
-  const fieldSelector = matchFields({
-    'involvedObject.kind': kind,
-    'involvedObject.namespace': object.namespace,
-    'involvedObject.name': object.name,
-  })
-  const table = useMemo(() => new ObjectTable(), [fieldSelector])
-  useEffect(() => {
-    const closed = new AbortController()
-    void table.follow(cluster, { path: '/api/v1/events', fieldSelector }, closed.signal)
-    return () => closed.abort()
-  }, [table])
-
-  const cell = ({ cells }: TableRow, column: string): string =>
-    String(cells[table.columns.value.findIndex(({ name }) => name === column)])
-  const rows = table.rows.value.toSorted((a, b) => versionOf(b) - versionOf(a))
-  if (rows.length === 0) return <p class="weak">{table.isLoaded.value ? 'No Events.' : 'Loading…'}</p>
+export function ObjectEvents({ object }: { readonly object: KubeObject }): JSX.Element {
+  const { cluster, live } = usePage()
+  const { value: events, error } = useReloaded(() => listEvents(cluster, object), [object.metadata!.uid])
+  if (error) return <p class="bad">Could not list the Events: {error}</p>
+  if (!events?.length) return <p class="weak">{events ? 'No Events.' : 'Loading…'}</p>
   return (
     <ul class="events" aria-label="Events" tabIndex={0}>
-      {rows.map((row) => (
-        <li key={keyOf(row)}>
-          <b class={cell(row, 'Type') === 'Warning' ? 'bad' : ''}>{cell(row, 'Reason')}</b>{' '}
-          <span class="weak">
-            {cell(row, 'Type')} ×{cell(row, 'Count')}
-          </span>
-          <p>{cell(row, 'Message')}</p>
-        </li>
-      ))}
+      {events.map((event) => {
+        const time = lastSeen(event)
+        return (
+          <li key={event.metadata.uid}>
+            <b class={event.type === 'Warning' ? 'bad' : ''}>{event.reason}</b>{' '}
+            <span class="weak">
+              {event.type} ×{event.series?.count ?? event.count ?? 1},{' '}
+              <time dateTime={time} title={time}>
+                {formatAge(Math.max(0, live.now() - Date.parse(time)))} ago
+              </time>
+            </span>
+            <p>{event.message}</p>
+          </li>
+        )
+      })}
     </ul>
   )
 }
 
-/** Orders Events more precisely than their timestamps, which have whole seconds. */
-function versionOf({ object }: TableRow): number {
-  return Number(object.metadata.resourceVersion)
+async function listEvents(cluster: Cluster, object: KubeObject): Promise<readonly Event[]> {
+  const { namespace, name } = namedOf(object)
+  const fieldSelector = matchFields({
+    'involvedObject.kind': object.kind!,
+    'involvedObject.namespace': namespace,
+    'involvedObject.name': name,
+  })
+  const events = clientOf(cluster).resource('v1', 'events', { namespace: '' })
+  const { items } = await events.list({ fieldSelector, resourceVersion: '0' }).all()
+  // The resourceVersion orders Events more precisely than their timestamps, which have whole seconds.
+  const versionOf = ({ metadata }: Event): number => Number(metadata.resourceVersion)
+  return items.filter((event) => isAbout(event, object)).sort((a, b) => versionOf(b) - versionOf(a))
+}
+
+/** Tells an object from a predecessor with its name. The uid is optional, and a kubelet puts the node's name there. */
+function isAbout(event: Event, { metadata }: KubeObject): boolean {
+  const { uid, name } = event.involvedObject
+  if (uid && uid !== name) return uid === metadata!.uid
+  return Date.parse(lastSeen(event)) >= Date.parse(String(metadata!.creationTimestamp))
+}
+
+function lastSeen({ series, lastTimestamp, eventTime, metadata }: Event): string {
+  return series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp!
 }

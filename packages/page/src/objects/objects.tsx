@@ -1,7 +1,7 @@
 import type { JournalEntry } from '@freshread/mock-server'
-import { useSignal } from '@preact/signals'
+import { signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { useEffect, useMemo } from 'preact/hooks'
+import { useMemo } from 'preact/hooks'
 import { StaleMark, StaleNotice } from '../caches/stale.tsx'
 import type { Difference } from '../dashboard-routes.ts'
 import { usePage } from '../page.ts'
@@ -10,49 +10,69 @@ import { isSystemResource } from '../system-resources.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
+import { clientOf } from './client.ts'
+import { terminatingLabel } from './deletion.ts'
+import { Draft } from './draft.ts'
 import { Manifest } from './manifest.tsx'
-import { keyOf, ObjectTable, type TableColumn, type TableRow } from './object-table.ts'
-import { listedResources, type ListedResource } from './resources.ts'
+import { useObjectTable, versionKeyOf, type TableColumn, type TableRow } from './object-table.ts'
+import { keyOf, listedResource, listedResources, namedOf, type ListedResource } from './resources.ts'
+import { UnsavedDrafts } from './unsaved-drafts.tsx'
 
-/** The object in the editor, or `'new'` while creating one. */
-type Chosen = { readonly namespace: string; readonly name: string } | 'new'
+/** Shown if the server does not have the chosen resource. */
+const NAMESPACES = listedResource('v1', 'namespaces', 'Namespace', false)
+
+// Outside the component, so that they outlive a change of tab.
+const chosenResource = signal<string | undefined>(undefined)
+const opened = signal<Draft | undefined>(undefined)
+
+function open(draft: Draft | undefined): void {
+  opened.value = draft
+  if (draft) chosenResource.value = draft.resource.name
+}
 
 /** Lists the objects of one resource, with a YAML editor for the selected object. */
 export function Objects(): JSX.Element {
-  const page = usePage()
-  const { cluster, live } = page
-  const resources = useSignal<readonly ListedResource[]>([])
-  const name = useSignal<string | undefined>(undefined)
+  const { cluster, live } = usePage()
+  const { value: resources, error } = useReloaded(() => listedResources(clientOf(cluster)), [])
+  const suggested = useMemo(() => writtenLast(live.journal.peek()), [])
+  const resource = resources?.find(({ name }) => name === (chosenResource.value ?? suggested)) ?? NAMESPACES
+  const draft = opened.value
+  return (
+    <div class={`panel split ${draft ? 'is-open' : ''}`}>
+      <div class="panel">
+        {resources ? (
+          <ObjectList resources={resources} resource={resource} />
+        ) : (
+          error && <p class="notice">Could not list the resources: {error}</p>
+        )}
+        <UnsavedDrafts onOpen={open} />
+      </div>
+      {draft && <Manifest key={draft.id} draft={draft} onReplace={(next) => opened.value === draft && open(next)} />}
+    </div>
+  )
+}
+
+interface ObjectListProps {
+  readonly resources: readonly ListedResource[]
+  readonly resource: ListedResource
+}
+
+function ObjectList({ resources, resource }: ObjectListProps): JSX.Element {
+  const { cluster, live } = usePage()
   const text = useSignal('')
-  const chosen = useSignal<Chosen | undefined>(undefined)
-  const table = useMemo(() => new ObjectTable(), [name.value])
-  const resource = resources.value.find((each) => each.name === name.value)
-
-  useEffect(() => {
-    void page.run(async () => {
-      resources.value = await listedResources(cluster)
-      name.value ??= writtenLast(live.journal.peek())
-    })
-    // Rerun discovery when the number of caches changes, as it does when a CRD is added or removed.
-  }, [live.caches.value.length])
-  useEffect(() => {
-    const left = new AbortController()
-    if (resource !== undefined) void table.follow(cluster, resource, left.signal)
-    return () => left.abort()
-  }, [table, resource?.path])
-
-  const rows = table.rows.value
+  const table = useObjectTable(resource)
+  const { rows } = table
   const found = useMemo(
-    () => search(rows, text.value, (row) => `${keyOf(row)} ${row.cells.join(' ')}`),
+    () => search(rows, text.value, ({ object, cells }) => `${keyOf(namedOf(object))} ${cells.join(' ')}`),
     [rows, text.value],
   )
   const { value: differences, error } = useReloaded(
-    async () => (await cluster.differences([name.value ?? '']))[0]!,
-    [name.value],
+    async () => (await cluster.differences([resource.name]))[0]!,
+    [resource.name],
   )
   const columns = useMemo(
-    () => columnsOf(table.columns.value, resource?.isNamespaced === true, rows, differences),
-    [table.columns.value, resource?.isNamespaced, rows.length > 0, differences],
+    () => columnsOf(table.columns, resource.isNamespaced, rows, differences),
+    [table.columns, differences],
   )
   const counts = new Map(live.caches.value.map(({ resource, objects }) => [resource, objects]))
   const optionOf = ({ name }: ListedResource): JSX.Element => (
@@ -60,67 +80,56 @@ export function Objects(): JSX.Element {
       {name} {counts.get(name) ? `(${counts.get(name)!.toLocaleString('en')})` : ''}
     </option>
   )
-  const { value: open } = chosen
+  const draft = opened.value
+  const selected = useMemo(
+    () => draft && rows.find(({ object }) => draft.isOf(resource, namedOf(object))),
+    [rows, draft],
+  )
   return (
-    <div class={`panel split ${open === undefined ? '' : 'is-open'}`}>
-      <div class="panel">
-        <div class="filter">
-          <select
-            aria-label="Resource"
-            value={name.value}
-            onChange={(event) => {
-              chosen.value = undefined
-              name.value = event.currentTarget.value
-            }}
-          >
-            {resources.value.filter((each) => !isSystemResource(each.name)).map(optionOf)}
-            <optgroup label="System resources">
-              {resources.value.filter((each) => isSystemResource(each.name)).map(optionOf)}
-            </optgroup>
-          </select>
-          <SearchField label="Filter objects" text={text} />
-          <span class="count">
-            {found.length.toLocaleString('en')} of {rows.length.toLocaleString('en')} cached objects
-          </span>
-          <button type="button" disabled={resource === undefined} onClick={() => (chosen.value = 'new')}>
-            New
-          </button>
-        </div>
-        {error && <p class="notice">Could not compare the cache with storage: {error}</p>}
-        <StaleNotice differences={[...(differences?.values() ?? [])]} />
-        <Grid
-          key={name.value}
-          label={`Objects: ${name.value}`}
-          columns={columns}
-          rows={found}
-          // The key includes the resourceVersion, so a changed row is remounted and highlighted.
-          keyOf={(row) => `${keyOf(row)} ${row.object.metadata.resourceVersion}`}
-          classOf={({ isHighlighted }) => (isHighlighted ? 'is-lit' : '')}
-          isSelected={({ object: { metadata } }) =>
-            typeof open === 'object' && metadata.name === open.name && (metadata.namespace ?? '') === open.namespace
-          }
-          onSelect={({ object: { metadata } }) =>
-            (chosen.value = { namespace: metadata.namespace ?? '', name: metadata.name })
-          }
-        />
+    <>
+      <div class="filter">
+        <select
+          aria-label="Resource"
+          value={resource.name}
+          onChange={(event) => {
+            opened.value = undefined
+            chosenResource.value = event.currentTarget.value
+          }}
+        >
+          {resources.filter((each) => !isSystemResource(each.name)).map(optionOf)}
+          <optgroup label="System resources">
+            {resources.filter((each) => isSystemResource(each.name)).map(optionOf)}
+          </optgroup>
+        </select>
+        <SearchField label="Filter objects" text={text} />
+        <span class="count">
+          {found.length.toLocaleString('en')} of {rows.length.toLocaleString('en')} cached objects
+        </span>
+        <button type="button" onClick={() => open(Draft.open(cluster, resource))}>
+          New
+        </button>
       </div>
-      {open !== undefined && resource !== undefined && (
-        <Manifest
-          key={open === 'new' ? 'new' : `${open.namespace}/${open.name}`}
-          resource={resource}
-          object={open === 'new' ? undefined : open}
-          onClose={() => (chosen.value = undefined)}
-          onCreated={(created) => (chosen.value = created)}
-        />
-      )}
-    </div>
+      {table.error && <p class="notice">Could not update the objects: {table.error}</p>}
+      {error && !table.error && <p class="notice">Could not compare the cache with storage: {error}</p>}
+      <StaleNotice differences={[...(differences?.values() ?? [])]} />
+      <Grid
+        key={resource.name}
+        label={`Objects: ${resource.name}`}
+        columns={columns}
+        rows={found}
+        keyOf={versionKeyOf}
+        classOf={({ isHighlighted }) => (isHighlighted ? 'is-lit' : '')}
+        isSelected={(row) => row === selected}
+        onSelect={({ object }) => open(Draft.open(cluster, resource, namedOf(object)))}
+      />
+    </>
   )
 }
 
 /** The resource that was written last. */
-function writtenLast(journal: readonly JournalEntry[]): string {
+function writtenLast(journal: readonly JournalEntry[]): string | undefined {
   const write = journal.findLast((entry) => entry.resource !== '' && !isRead(entry))
-  return write === undefined ? 'namespaces' : resourceOf(write)
+  return write && resourceOf(write)
 }
 
 const CHARACTER_PX = 8
@@ -135,17 +144,15 @@ function columnsOf(
     name: 'Namespace',
     width: 90,
     grow: 0.5,
-    cell: ({ object }) => object.metadata.namespace,
+    cell: ({ object }) => object.metadata!.namespace,
   }
   const columns = definitions.flatMap(({ name, type, priority }, index): Column<TableRow>[] => {
     if (priority > 0) return []
     if (index === 0) {
-      const cell = ({ cells, object: { metadata } }: TableRow): JSX.Element => (
+      const cell = ({ cells, object }: TableRow): JSX.Element => (
         <>
-          <span>{String(cells[0] ?? '')}</span>{' '}
-          <StaleMark
-            difference={differences?.get(isNamespaced ? `${metadata.namespace}/${metadata.name}` : metadata.name)}
-          />
+          <span>{String(cells[0] ?? '')}</span> <StaleMark difference={differences?.get(keyOf(namedOf(object)))} />
+          {object.metadata!.deletionTimestamp && <span class="weak"> {terminatingLabel(object)}</span>}
         </>
       )
       return [{ name, width: 200, grow: 2, isWide: true, cell }]

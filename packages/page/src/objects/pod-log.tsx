@@ -6,13 +6,15 @@ import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { containerStatusesOf, crashedContainer, lastExitCode } from './crashed-container.ts'
+import type { Named } from './resources.ts'
 
 const TAIL_LINES = 1000
 const POLL_MS = 1000
 
 /** The end of a container's log. Polling follows restarts, and holds none of the browser's six connections. */
-export function PodLog({ path }: { readonly path: string }): JSX.Element {
+export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): JSX.Element {
   const { cluster } = usePage()
+  const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(name)}`
   const pod = useSignal<Pod | undefined>(undefined)
   const selected = useSignal<string | undefined>(undefined)
   const previous = useSignal(false)
@@ -25,7 +27,8 @@ export function PodLog({ path }: { readonly path: string }): JSX.Element {
     const query = new URLSearchParams({
       container: shownContainer() ?? '',
       previous: String(previous.value),
-      tailLines: String(TAIL_LINES),
+      // The extra line shows whether the log is longer.
+      tailLines: String(TAIL_LINES + 1),
     })
     return (await cluster.unseen(`${path}/log?${query}`, { signal })).text()
   }
@@ -47,6 +50,7 @@ export function PodLog({ path }: { readonly path: string }): JSX.Element {
   }, [path, selected.value, previous.value])
 
   const { text, error } = log.value
+  const lines = text?.split(/(?<=\n)/) ?? []
   const container = shownContainer()
   const status = pod.value && containerStatusesOf(pod.value).find(({ name }) => name === container)
   const exitCode = status && lastExitCode(status)
@@ -69,9 +73,15 @@ export function PodLog({ path }: { readonly path: string }): JSX.Element {
       {exitCode !== undefined && <p>This container last exited with code {exitCode}.</p>}
       {error && <p class="bad">{error}</p>}
       {text === '' && <p class="weak">The container wrote nothing to its log.</p>}
+      {lines.length > TAIL_LINES && (
+        <p class="notice">
+          This log is cut to its last {TAIL_LINES.toLocaleString('en')} lines. <code>kubectl logs</code> shows the
+          earlier ones.
+        </p>
+      )}
       {text && (
         <pre class="log" role="log" aria-label="Log" tabIndex={0}>
-          {text}
+          {lines.slice(-TAIL_LINES).join('')}
         </pre>
       )}
     </>

@@ -1,12 +1,14 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { useEffect, useMemo } from 'preact/hooks'
+import { useEffect } from 'preact/hooks'
 import { ensureOk, type Cluster } from '../cluster.ts'
-import { keyOf, ObjectTable, type TableRow } from '../objects/object-table.ts'
+import { clientOf, resourceIn } from '../objects/client.ts'
+import { useObjectTable, versionKeyOf, type TableRow } from '../objects/object-table.ts'
+import { listedResource } from '../objects/resources.ts'
 import { usePage } from '../page.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 
-const PODS_PATH = '/api/v1/namespaces/default/pods'
+const PODS = listedResource('v1', 'pods', 'Pod', true)
 const IMAGES = ['web:1', 'web:2', 'web:crashing', 'web:missing']
 const REPLICA_COUNTS = [0, 1, 3, 10, 30]
 const COLUMN_WIDTHS = new Map(Object.entries({ Name: 200, Ready: 60, Status: 150, Restarts: 100, Node: 80 }))
@@ -14,23 +16,20 @@ const COLUMN_WIDTHS = new Map(Object.entries({ Name: 200, Ready: 60, Status: 150
 // Outside the component, so that they outlive a change of tab.
 const image = signal('web:1')
 const replicas = signal(3)
-const selected = signal<string | undefined>(undefined)
+const selectedUid = signal<string | undefined>(undefined)
 
 /** Runs a Deployment on the playground's simulated cluster, and shows its pods. */
 export function Pods(): JSX.Element {
   const { cluster, run } = usePage()
-  const table = useMemo(() => new ObjectTable(), [])
-  useEffect(() => {
-    const closed = new AbortController()
-    void table.follow(cluster, { path: PODS_PATH }, closed.signal)
-    return () => closed.abort()
-  }, [])
+  const table = useObjectTable(PODS, 'default')
   useEffect(() => void run(() => applyDeployment(cluster)), [image.value, replicas.value])
 
-  const isSelected = ({ object }: TableRow): boolean => object.metadata.name === selected.value
-  const deleteSelected = (): Promise<Response> =>
-    ensureOk(cluster.fetch(`${PODS_PATH}/${selected.value}`, { method: 'DELETE' }))
-  const columns = table.columns.value.flatMap(({ name }, index): Column<TableRow>[] => {
+  const chosen = table.rows.find(({ object }) => object.metadata!.uid === selectedUid.value)
+  const deleteChosen = (): Promise<unknown> => {
+    const { name = '', uid = '' } = chosen!.object.metadata!
+    return resourceIn(clientOf(cluster), PODS, 'default').delete(name, { preconditions: { uid } })
+  }
+  const columns = table.columns.flatMap(({ name }, index): Column<TableRow>[] => {
     const width = COLUMN_WIDTHS.get(name)
     return width ? [{ name, width, grow: 1, cell: ({ cells }) => String(cells[index]) }] : []
   })
@@ -55,18 +54,18 @@ export function Pods(): JSX.Element {
             </option>
           ))}
         </select>
-        <button type="button" disabled={!table.rows.value.some(isSelected)} onClick={() => run(deleteSelected)}>
+        <button type="button" disabled={!chosen} onClick={() => run(deleteChosen)}>
           Delete pod
         </button>
       </div>
       <Grid
         label="Pods"
         columns={columns}
-        rows={table.rows.value}
-        keyOf={(row) => `${keyOf(row)} ${row.object.metadata.resourceVersion}`}
+        rows={table.rows}
+        keyOf={versionKeyOf}
         classOf={({ isHighlighted }) => (isHighlighted ? 'is-lit' : '')}
-        isSelected={isSelected}
-        onSelect={({ object }) => (selected.value = object.metadata.name)}
+        isSelected={(row) => row === chosen}
+        onSelect={({ object }) => (selectedUid.value = object.metadata!.uid)}
       />
     </div>
   )

@@ -1,7 +1,7 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
 import { yaml } from '@codemirror/lang-yaml'
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language'
-import type { Extension } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, Transaction } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 
@@ -9,6 +9,8 @@ import { tags } from '@lezer/highlight'
 export interface Editor {
   text(): string
   setText(text: string): void
+  /** Ignores the user's input. `setText` still works. */
+  setReadOnly(isReadOnly: boolean): void
   destroy(): void
 }
 
@@ -34,12 +36,14 @@ export function createEditor(
   onSubmit: () => void,
   extensions: Extension = yaml(),
 ): Editor {
+  const readOnly = new Compartment()
   const view = new EditorView({
     parent,
     extensions: [
       lineNumbers(),
       history(),
       EditorView.lineWrapping,
+      readOnly.of([]),
       extensions,
       syntaxHighlighting(colours),
       theme,
@@ -49,7 +53,13 @@ export function createEditor(
   })
   return {
     text: () => view.state.doc.toString(),
-    setText: (text) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } }),
+    setText(text) {
+      const { length } = view.state.doc
+      // Undo must not remove the first text.
+      const annotations = Transaction.addToHistory.of(length > 0)
+      view.dispatch({ changes: { from: 0, to: length, insert: text }, annotations })
+    },
+    setReadOnly: (isReadOnly) => view.dispatch({ effects: readOnly.reconfigure(EditorState.readOnly.of(isReadOnly)) }),
     destroy: () => view.destroy(),
   }
 }

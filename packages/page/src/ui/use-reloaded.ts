@@ -1,8 +1,9 @@
 import { delay, systemClock } from '@freshread/core'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { usePage } from '../page.ts'
 
 const PAUSE_MS = 250
+const REFRESH_MS = 750
 
 export interface Reloaded<T> {
   readonly value?: T
@@ -13,6 +14,9 @@ export interface Reloaded<T> {
 /**
  * Calls `load` again whenever the storage or a cache has changed, and after a failure. Calls never overlap.
  *
+ * A visible page also calls it without a change, because ages advance, and a server that was reset can reach the same versions
+ * again. That happens about once a second, and less often the longer `load` takes.
+ *
  * @param when `always` polls without waiting for a change
  */
 export function useReloaded<T>(
@@ -21,30 +25,34 @@ export function useReloaded<T>(
   when: 'on-change' | 'always' = 'on-change',
 ): Reloaded<T> {
   const { live } = usePage()
-  const [result, setResult] = useState<Reloaded<T>>({})
+  // A result belongs to its inputs, so that not even one render shows it for others.
+  const current = useMemo<{ result: Reloaded<T> }>(() => ({ result: {} }), inputs)
+  const [, render] = useState<Reloaded<T>>()
   useEffect(() => {
     const closed = new AbortController()
     const follow = async (): Promise<void> => {
       let loadedAt: string | undefined
+      let refreshAt = 0
       while (!closed.signal.aborted) {
         const startedAt = performance.now()
         const version = JSON.stringify([live.isConnected.peek(), live.state.peek()])
-        if (when === 'always' || version !== loadedAt) {
+        if (when === 'always' || version !== loadedAt || (startedAt >= refreshAt && !document.hidden)) {
           const next = await load().then<Reloaded<T>, Reloaded<T>>(
             (value) => ({ value }),
             (error: Error) => ({ error: error.message }),
           )
           if (closed.signal.aborted) return
           loadedAt = next.error === undefined ? version : undefined
-          setResult((last) => (next.error === undefined ? next : { ...last, ...next }))
+          refreshAt = startedAt + REFRESH_MS + 20 * (performance.now() - startedAt)
+          current.result = next.error === undefined ? next : { ...current.result, ...next }
+          render(current.result)
         }
         // Large lists must leave most of the server's time to its other clients.
         await delay(systemClock, PAUSE_MS + 3 * (performance.now() - startedAt))
       }
     }
-    setResult({})
     void follow()
     return () => closed.abort()
-  }, inputs)
-  return result
+  }, [current])
+  return current.result
 }

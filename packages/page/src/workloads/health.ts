@@ -2,6 +2,7 @@ import type { CronJob, DaemonSet, Deployment, Event, Job, Pod, StatefulSet } fro
 // The dashboard gives the same reasons as a failed `waitForRollout()`.
 import { podProblem, quote, Severity } from '../../../client/src/workloads/status/pod-problem.ts'
 import { rolloutStatusOf } from '../../../client/src/workloads/status/rollout-status.ts'
+import { terminatingLabel } from '../objects/deletion.ts'
 import type { Member, Workload } from './ownership.ts'
 
 export interface Health {
@@ -20,7 +21,8 @@ const COMPLETE: Verdict = { state: 'complete', reason: '' }
 export function healthOf({ root, dependents }: Workload, failedCreates: readonly Event[]): Health {
   const context = { dependents, failedCreates }
   const health = ownHealth(root, context)
-  return root.object.metadata.deletionTimestamp ? { ...health, state: 'progressing', reason: 'Terminating' } : health
+  if (!root.object.metadata.deletionTimestamp) return health
+  return { ...health, state: 'progressing', reason: terminatingLabel(root.object) }
 }
 
 interface Context {

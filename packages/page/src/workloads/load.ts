@@ -1,6 +1,7 @@
 import type { Event } from '@freshread/client/types'
 import type { Cluster } from '../cluster.ts'
 import type { Difference } from '../dashboard-routes.ts'
+import type { ListedResource } from '../objects/resources.ts'
 import { healthOf, type Health } from './health.ts'
 import { groupByOwner, WORKLOAD_RESOURCES, type Member, type Workload } from './ownership.ts'
 
@@ -23,7 +24,7 @@ export async function loadWorkloads(cluster: Cluster): Promise<WorkloadList> {
   const [lists, failedCreates, differences] = await Promise.all([
     Promise.all(
       WORKLOAD_RESOURCES.map(async (resource) =>
-        (await list<Member['object']>(resource.path)).map((object) => ({ resource, object })),
+        (await list<Member['object']>(pathOf(resource))).map((object) => ({ resource, object })),
       ),
     ),
     list<Event>('/api/v1/events', '&fieldSelector=reason%3DFailedCreate'),
@@ -41,6 +42,10 @@ export async function loadWorkloads(cluster: Cluster): Promise<WorkloadList> {
     }
   })
   return { rows: rows.sort(compare), differences: differences.flatMap((each) => [...each.values()]) }
+}
+
+function pathOf({ apiVersion, plural }: ListedResource): string {
+  return `${apiVersion === 'v1' ? '/api' : '/apis'}/${apiVersion}/${plural}`
 }
 
 /** Whether the cluster itself runs a workload. */

@@ -1,5 +1,5 @@
 import type { ObjectMeta } from '@freshread/client/types'
-import type { ListedResource } from '../objects/resources.ts'
+import { listedResource, type ListedResource } from '../objects/resources.ts'
 
 /** The resources that run pods, and pods themselves. */
 export const WORKLOAD_RESOURCES: readonly ListedResource[] = [
@@ -9,10 +9,7 @@ export const WORKLOAD_RESOURCES: readonly ListedResource[] = [
 ]
 
 function resourceOf(kind: string, group?: string): ListedResource {
-  const plural = `${kind.toLowerCase()}s`
-  const apiVersion = group ? `${group}/v1` : 'v1'
-  const path = `${group ? '/apis' : '/api'}/${apiVersion}/${plural}`
-  return { name: group ? `${plural}.${group}` : plural, kind, apiVersion, path, plural, isNamespaced: true }
+  return listedResource(group ? `${group}/v1` : 'v1', `${kind.toLowerCase()}s`, kind, true)
 }
 
 export interface Member {

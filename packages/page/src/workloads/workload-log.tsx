@@ -3,7 +3,6 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { crashedContainer } from '../objects/crashed-container.ts'
 import { PodLog } from '../objects/pod-log.tsx'
-import { pathOf } from '../objects/resources.ts'
 import type { Member } from './ownership.ts'
 
 /** Finds a pod with a crashed container. Pods that are still not ready take precedence. */
@@ -22,7 +21,6 @@ export function WorkloadLog({ pods }: { readonly pods: readonly Member[] }): JSX
   const selected = useSignal(fallback && nameOf(fallback))
   const pod = pods.find((each) => nameOf(each) === selected.value) ?? fallback
   if (pod === undefined) return <p class="weak">This workload has no pods, so it has no logs.</p>
-  const path = pathOf(pod.resource, pod.object.metadata.namespace, nameOf(pod))
   return (
     <>
       <select aria-label="Pod" value={nameOf(pod)} onChange={(event) => (selected.value = event.currentTarget.value)}>
@@ -32,7 +30,7 @@ export function WorkloadLog({ pods }: { readonly pods: readonly Member[] }): JSX
           </option>
         ))}
       </select>
-      <PodLog key={path} path={path} />
+      <PodLog key={nameOf(pod)} pod={pod.object.metadata} />
     </>
   )
 }

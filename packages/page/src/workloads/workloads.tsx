@@ -1,14 +1,17 @@
-import { useSignal } from '@preact/signals'
+import { signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { StaleMark, StaleNotice } from '../caches/stale.tsx'
+import { Draft } from '../objects/draft.ts'
 import { Manifest } from '../objects/manifest.tsx'
+import { namedOf } from '../objects/resources.ts'
+import { UnsavedDrafts } from '../objects/unsaved-drafts.tsx'
 import { usePage } from '../page.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { Kubectl } from '../ui/kubectl.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { isSystem, loadWorkloads, type WorkloadRow } from './load.ts'
-import type { Member } from './ownership.ts'
+import { WORKLOAD_RESOURCES, type Member } from './ownership.ts'
 import { crashedPod, WorkloadLog } from './workload-log.tsx'
 
 const COLUMNS: readonly Column<WorkloadRow>[] = [
@@ -30,18 +33,24 @@ const COLUMNS: readonly Column<WorkloadRow>[] = [
   { name: 'Details', width: 200, grow: 4, cell: ({ reason }) => reason },
 ]
 
+/** The draft in the pane, and the key of its workload's row. It is outside the component to outlive a change of tab. */
+const opened = signal<{ readonly draft: Draft; readonly key: string | undefined } | undefined>(undefined)
+
 /** The simulated cluster's workloads and their health. */
 export function Workloads(): JSX.Element {
   const { cluster } = usePage()
   const text = useSignal('')
-  const selectedKey = useSignal<string | undefined>(undefined)
   const { value: list, error } = useReloaded(() => loadWorkloads(cluster), [])
   const rows = list?.rows ?? []
   const found = search(rows, text.value, ({ key, state, reason }) => `${key} ${state} ${reason}`)
   const failing = rows.filter(({ state }) => state === 'failing').length
-  const selected = rows.find(({ key }) => key === selectedKey.value)
+  const draft = opened.value?.draft
+  const selected = rows.find(({ key }) => key === opened.value?.key)
+  const open = (next: Draft | undefined): void => {
+    opened.value = next && { draft: next, key: rows.find((row) => memberOf(row, next))?.key }
+  }
   return (
-    <div class={`panel split workloads ${selected ? 'is-open' : ''}`}>
+    <div class={`panel split workloads ${draft ? 'is-open' : ''}`}>
       <div class="panel">
         {list && rows.every(isSystem) && !list.differences.includes('created') && (
           <div class="nothing">
@@ -67,38 +76,60 @@ export function Workloads(): JSX.Element {
           rows={found}
           keyOf={({ key }) => key}
           isSelected={(row) => row === selected}
-          onSelect={({ key }) => (selectedKey.value = key)}
+          onSelect={({ root }) => open(Draft.open(cluster, root.resource, namedOf(root.object)))}
         />
+        <UnsavedDrafts onOpen={open} />
       </div>
-      {selected && <Details key={selected.key} row={selected} onClose={() => (selectedKey.value = undefined)} />}
+      {draft && (list ?? error) && (
+        <Details
+          key={draft.id}
+          draft={draft}
+          row={selected}
+          onReplace={(next) => opened.value?.draft === draft && open(next)}
+        />
+      )}
     </div>
   )
 }
 
-/** The YAML, Events and logs of a workload or of one of its dependents. A workload that crashes opens on its log. */
-function Details({ row, onClose }: { readonly row: WorkloadRow; readonly onClose: () => void }): JSX.Element {
+function memberOf({ root, dependents }: WorkloadRow, draft: Draft): Member | undefined {
+  return [root, ...dependents].find(({ resource, object }) => draft.isOf(resource, object.metadata))
+}
+
+interface DetailsProps {
+  readonly draft: Draft
+  /** The workload, unless it is gone. */
+  readonly row: WorkloadRow | undefined
+  readonly onReplace: (next: Draft | undefined) => void
+}
+
+/**
+ * The YAML, Events and logs of a workload or of one of its dependents. A workload that crashes opens on its log.
+ *
+ * The pane stays on an object that has disappeared, so that a click never reaches another object.
+ */
+function Details({ draft, row, onReplace }: DetailsProps): JSX.Element {
+  const { cluster } = usePage()
   const labelOf = ({ resource, object }: Member): string => `${resource.kind} ${object.metadata.name}`
-  const label = useSignal('')
-  const shown = row.dependents.find((member) => labelOf(member) === label.value) ?? row.root
-  const { name, namespace } = shown.object.metadata
-  const pods = [row.root, ...row.dependents].filter(({ resource }) => resource.kind === 'Pod')
-  const isRoot = shown === row.root
+  const members = row ? [row.root, ...row.dependents] : []
+  const shown = `${draft.resource.kind} ${draft.object?.name}`
+  const labels = [...new Set([...members.map(labelOf), shown])]
+  const pods = members.filter(({ resource }) => resource.kind === 'Pod')
+  const isRoot = labels[0] === shown && WORKLOAD_RESOURCES.some(({ name }) => name === draft.resource.name)
+  const select = (label: string): void => {
+    const { resource, object } = members.find((member) => labelOf(member) === label)!
+    onReplace(Draft.open(cluster, resource, namedOf(object)))
+  }
   return (
     <Manifest
-      key={labelOf(shown)}
-      resource={shown.resource}
-      object={{ name, namespace }}
-      onClose={onClose}
+      draft={draft}
+      onReplace={onReplace}
       logs={isRoot ? <WorkloadLog pods={pods} /> : undefined}
-      initialView={isRoot && row.state !== 'healthy' && crashedPod(pods) ? 'Logs' : 'YAML'}
+      initialView={isRoot && row?.state !== 'healthy' && crashedPod(pods) && !draft.isUnsaved ? 'Logs' : 'YAML'}
     >
-      {row.dependents.length > 0 && (
-        <select
-          aria-label="Object"
-          value={labelOf(shown)}
-          onChange={(event) => (label.value = event.currentTarget.value)}
-        >
-          {[row.root, ...row.dependents].map(labelOf).map((each) => (
+      {labels.length > 1 && (
+        <select aria-label="Object" value={shown} onChange={(event) => select(event.currentTarget.value)}>
+          {labels.map((each) => (
             <option key={each}>{each}</option>
           ))}
         </select>

@@ -1,0 +1,51 @@
+import { FreshReadSession, isKubeError, isNotFound, KubeClient } from '@freshread/client'
+import type { KubeObject, ResourceClient } from '@freshread/client'
+import type { Cluster } from '../cluster.ts'
+import type { ListedResource, Named } from './resources.ts'
+
+/**
+ * Creates a client for one action. Its writes are journaled and subject to faults, and its reads are neither.
+ *
+ * A session that outlived the action would pin later reads, and so hide the stale caches that the dashboard is meant to show.
+ *
+ * @param warn receives the warnings of the server and the client
+ */
+export function clientOf(cluster: Cluster, warn: (message: string) => void = () => {}): KubeClient {
+  return new KubeClient({
+    baseURL: location.origin,
+    // Retries would use up the faults that the user has set for another client.
+    session: new FreshReadSession({ plainReads: 'keep', maxWaitMs: 0, waitForServerMs: 0, warn }),
+    fetch(url, init) {
+      const path = url.slice(location.origin.length)
+      const isRead = init.method === 'GET'
+      return cluster.fetch(isRead ? `/_freshread/unseen${path}` : path, init).catch((cause: unknown) => {
+        throw new Error(`The server did not respond${isRead ? '' : ', but it may have applied the write'}.`, { cause })
+      })
+    },
+  })
+}
+
+/** The client of a resource in one namespace or, by default, in all. */
+export function resourceIn(kube: KubeClient, { apiVersion, plural }: ListedResource, namespace = ''): ResourceClient {
+  return kube.resource<KubeObject>(apiVersion, plural, { namespace })
+}
+
+/** Reads an object from storage. Returns `null` if it does not exist. */
+export async function findStored(
+  cluster: Cluster,
+  resource: ListedResource,
+  object: Named,
+): Promise<KubeObject | null> {
+  try {
+    return await resourceIn(clientOf(cluster), resource, object.namespace).get(object.name)
+  } catch (error) {
+    if (isNotFound(error)) return null
+    throw error
+  }
+}
+
+/** An error's message with a full stop, and without the URL or function name that only a programmer needs. */
+export function reasonOf(error: unknown): string {
+  const message = (isKubeError(error) && error.status?.message) || (error as Error).message
+  return message.replace(/^(parseManifests|mergeEdit): /, '').replace(/\.?\s*$/, '.')
+}

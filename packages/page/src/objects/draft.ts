@@ -1,0 +1,184 @@
+import { EditConflictError, type KubeClient, type KubeObject, type ResourceClient } from '@freshread/client'
+import { formatManifests } from '@freshread/client/yaml'
+import { batch, signal, type Signal } from '@preact/signals'
+import type { Cluster } from '../cluster.ts'
+import { clientOf, findStored, reasonOf, resourceIn } from './client.ts'
+import { Creation, describeCreated } from './creation.ts'
+import { keyOf, namedOf, type ListedResource, type Named } from './resources.ts'
+import { describeConflict, overwrite, saveText } from './save-text.ts'
+
+/** The result of a draft's last action. */
+export interface Outcome {
+  readonly text: string
+  readonly isBad?: boolean
+  readonly conflict?: EditConflictError
+}
+
+/** The drafts with unsaved text. They are kept here, so that they outlive a change of row, resource or tab. */
+export const unsaved: Signal<readonly Draft[]> = signal([])
+
+addEventListener('beforeunload', (event) => {
+  if (unsaved.value.length > 0) event.preventDefault()
+})
+
+let lastId = 0
+
+/**
+ * The editor's text for one object, or for new objects, and the actions on it. One action runs at a time.
+ *
+ * `original` never follows the server by itself. If it did, a pasted manifest would undo changes that the user has not seen.
+ */
+export class Draft {
+  readonly id: number = ++lastId
+  readonly resource: ListedResource
+  /** The object that is edited, or `undefined` while creating objects. */
+  readonly object: Named | undefined
+  /** The version that the text started from. */
+  readonly original: Signal<KubeObject | undefined> = signal()
+  readonly text: Signal<string> = signal('')
+  readonly isBusy: Signal<boolean> = signal(false)
+  readonly outcome: Signal<Outcome | undefined> = signal()
+  readonly #cluster: Cluster
+  readonly #creation: Creation
+  #savedText = ''
+
+  /** Returns the object's unsaved draft, or else starts one. */
+  static open(cluster: Cluster, resource: ListedResource, object?: Named): Draft {
+    const kept = unsaved.value.find((each) => each.isOf(resource, object))
+    if (kept) return kept
+    const draft = new Draft(cluster, resource, object)
+    void draft.reload()
+    return draft
+  }
+
+  private constructor(cluster: Cluster, resource: ListedResource, object: Named | undefined) {
+    this.#cluster = cluster
+    this.#creation = new Creation(cluster)
+    this.resource = resource
+    this.object = object
+  }
+
+  /** Such as `ConfigMap default/settings`. */
+  get label(): string {
+    return this.object ? `${this.resource.kind} ${keyOf(this.object)}` : `New ${this.resource.kind}`
+  }
+
+  get isUnsaved(): boolean {
+    return this.text.value !== this.#savedText
+  }
+
+  isOf(resource: ListedResource, object: Named | undefined): boolean {
+    return resource.name === this.resource.name && (object && keyOf(object)) === (this.object && keyOf(this.object))
+  }
+
+  edit(text: string): void {
+    if (text === this.text.value) return
+    batch(() => {
+      this.#setText(text)
+      // Overwrite would save the text from before this edit. The conflict's values stay in view.
+      const last = this.outcome.value
+      if (last?.conflict) this.outcome.value = { text: last.text, isBad: true }
+    })
+  }
+
+  /** Discards the text, and reads the object again. */
+  async reload(): Promise<void> {
+    await this.#run('Could not load', async () => {
+      this.#start(this.object ? this.#savedText : templateOf(this.resource))
+      const stored = this.object && (await findStored(this.#cluster, this.resource, this.object))
+      if (stored) this.#show(stored)
+    })
+  }
+
+  /** Saves the text or, with a conflict from `outcome`, the user's side of that conflict. */
+  async save(conflict?: EditConflictError): Promise<void> {
+    await this.#run('Could not save', async (kube, report) => {
+      const resource = this.#resourceIn(kube)
+      const stored = await (conflict
+        ? overwrite(resource, conflict)
+        : saveText(resource, this.original.value!, this.text.value))
+      this.#show(stored)
+      report(`Stored as version ${stored.metadata!.resourceVersion}.`)
+    })
+  }
+
+  /** Creates the text's objects. Returns a draft of the first one, unless that fails. */
+  async create(): Promise<Draft | undefined> {
+    const first = await this.#run('Could not create', async (kube, report) => {
+      const created = await this.#creation.run(kube, this.text.value)
+      this.#start(templateOf(this.resource))
+      report(describeCreated(created))
+      return created[0]
+    })
+    if (first === undefined) return undefined
+    const draft = new Draft(this.#cluster, first.resource, namedOf(first.object))
+    draft.#show(first.object)
+    draft.outcome.value = this.outcome.value
+    return draft
+  }
+
+  /** Deletes the object that is shown, and never a successor with its name. Returns true if it is gone already. */
+  async delete(): Promise<boolean | undefined> {
+    return this.#run('Could not delete', async (kube) => {
+      const uid = this.original.value!.metadata!.uid!
+      await this.#resourceIn(kube).delete(this.object!.name, { preconditions: { uid } })
+      const stored = await findStored(this.#cluster, this.resource, this.object!)
+      if (stored?.metadata!.uid !== uid) return true
+      if (!this.isUnsaved) this.#show(stored)
+      return false
+    })
+  }
+
+  /** Runs an action unless another is running, and sets `outcome` to its reports and warnings, or to its error. */
+  async #run<T>(
+    failure: string,
+    action: (kube: KubeClient, report: (line: string) => void) => Promise<T>,
+  ): Promise<T | undefined> {
+    if (this.isBusy.value) return undefined
+    this.isBusy.value = true
+    this.outcome.value = undefined
+    const lines: string[] = []
+    const kube = clientOf(this.#cluster, (warning) => lines.push(warning))
+    try {
+      const result = await action(kube, (line) => lines.unshift(line))
+      this.outcome.value = { text: lines.join('\n') }
+      return result
+    } catch (error) {
+      this.outcome.value =
+        error instanceof EditConflictError
+          ? { text: `${failure}: ${describeConflict(error)}`, isBad: true, conflict: error }
+          : { text: `${failure}: ${reasonOf(error)}`, isBad: true }
+      return undefined
+    } finally {
+      this.isBusy.value = false
+    }
+  }
+
+  #resourceIn(kube: KubeClient): ResourceClient {
+    return resourceIn(kube, this.resource, this.object!.namespace)
+  }
+
+  #show(stored: KubeObject): void {
+    // The field would dominate the YAML, and `mergeEdit` keeps its current value.
+    Reflect.deleteProperty(stored.metadata!, 'managedFields')
+    this.original.value = stored
+    this.#start(formatManifests([stored]))
+  }
+
+  #start(text: string): void {
+    this.#savedText = text
+    this.#setText(text)
+  }
+
+  #setText(text: string): void {
+    this.text.value = text
+    if (this.isUnsaved === unsaved.value.includes(this)) return
+    unsaved.value = this.isUnsaved ? [...unsaved.value, this] : unsaved.value.filter((each) => each !== this)
+  }
+}
+
+function templateOf({ apiVersion, kind, isNamespaced }: ListedResource): string {
+  return formatManifests([
+    { apiVersion, kind, metadata: { ...(isNamespaced && { namespace: 'default' }), name: 'example' } },
+  ])
+}
