@@ -49,23 +49,14 @@ export class Cluster {
     return ensureOk(this.fetch(`/_freshread/unseen${path}`, init))
   }
 
-  /** Watches a collection as Table rows. Like {@link Cluster.unseen}, it leaves no trace. */
-  watchTable<T>(path: string, signal: AbortSignal): AsyncIterable<T> {
-    return this.#stream(`/_freshread/dashboard/table${path}`, signal)
-  }
-
-  /** Streams the server's events. */
-  events(signal: AbortSignal): AsyncIterable<ServerEvent> {
-    return this.#stream('/_freshread/happenings', signal)
-  }
-
   /**
-   * Prefers a WebSocket, because all tabs of a browser share six HTTP/1.1 connections to a server. A plain request
-   * remains for a proxy that cannot upgrade, and it reports why the server refused.
+   * Streams the server's events. It prefers a WebSocket, because all tabs of a browser share six HTTP/1.1 connections
+   * to a server. A plain request remains for a proxy that cannot upgrade, and it reports why the server refused.
    */
-  async *#stream<T>(path: string, signal: AbortSignal): AsyncIterable<T> {
-    const messages = await this.#openSocket?.<T>(path, signal)
-    yield* messages ? chunksOf(messages) : jsonLines<T>(await ensureOk(this.fetch(path, { signal })))
+  async *events(signal: AbortSignal): AsyncIterable<ServerEvent> {
+    const path = '/_freshread/happenings'
+    const messages = await this.#openSocket?.<ServerEvent>(path, signal)
+    yield* messages ? chunksOf(messages) : jsonLines<ServerEvent>(await ensureOk(this.fetch(path, { signal })))
   }
 }
 

@@ -5,7 +5,7 @@ import { post, SECRETS } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
 
-/** Opens the table of Secrets, which watches them. */
+/** Opens the table of Secrets. */
 async function openSecrets(url: string): Promise<Dashboard> {
   const dashboard = await openDashboard(url, { hash: 'objects' })
   await dashboard.page.getByLabel('Resource').selectOption('secrets')
@@ -22,8 +22,6 @@ describe.skipIf(!hasBrowser)('the connection', () => {
       expect(await page.evaluate('document.visibilityState')).toBe('visible')
       await row('everywhere').waitFor()
     }
-    const secretWatchers = (): number => server.control.caches().find((c) => c.resource === 'secrets')!.watchers
-    await expect.poll(secretWatchers, POLL).toBeGreaterThanOrEqual(10)
     expect(await server.control.state()).toMatchObject({ watches: 0 })
     await server.fetch(`${SECRETS}?watch=true`)
     for (const { page } of tabs) await page.locator('header dt:text-is("client watches") + dd:text-is("1")').waitFor()

@@ -116,16 +116,3 @@ test('the sample route is journaled, and leaves faults, schedules and throttles 
   removeThrottle()
   expect(await get(`admin${MAPS}`)).toMatchObject({ code: 503 })
 })
-
-test("a watch on the table route does not count as a client's, and ends at a restart", async () => {
-  const { server } = start()
-  await send(server, 'POST', MAPS, { metadata: { name: 'a' } })
-  await server.fetch(`${MAPS}?watch=true`)
-  const watch = await server.fetch(`/_freshread/dashboard/table${MAPS}?watch=true`)
-  const reader = watch.body!.pipeThrough(new TextDecoderStream()).getReader()
-  expect((await reader.read()).value).toContain('"kind":"Table"')
-  expect(await server.control.state()).toMatchObject({ watches: 1 })
-  await server.control.restart()
-  while (!(await reader.read()).done);
-  expect(await server.control.state()).toMatchObject({ watches: 0 })
-})

@@ -12,8 +12,6 @@ export interface DashboardTarget {
   readonly cluster: { readonly enabled: boolean }
   readonly faults: Pick<Faults, 'active' | 'remove'>
   handle(request: KubeRequest): Promise<KubeResponse>
-  /** Handles a request without the journal, faults and authorization. A watch does not count as a client's. */
-  handleUnseen(request: KubeRequest): Promise<KubeResponse>
   /** The changes that a resource's cache has not received, with keys of the form `namespace/name` or `name`. */
   heldChanges(resource: string): readonly HeldChange[]
 }
@@ -33,7 +31,6 @@ export interface DashboardInfo {
 export type Difference = 'created' | 'changed' | 'deleted'
 
 const FORWARD = /^(admin|sample)(\/.*)$/s
-const TABLE = 'table/'
 const REMOVE_FAULT = /^faults\/(\d+)\/remove$/
 
 /**
@@ -60,11 +57,6 @@ export async function respondDashboard(
     return json(server.faults.active())
   }
   if (request.method !== 'GET') return undefined
-  if (route.startsWith(TABLE)) {
-    // The page watches over a WebSocket, on which a browser cannot set this header.
-    const headers = { ...request.headers, accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' }
-    return server.handleUnseen({ ...request, path: route.slice(TABLE.length - 1), headers })
-  }
   if (route === 'faults') return json(server.faults.active())
   if (route === 'info') return json(await infoOf(server, request))
   if (route !== 'differences') return undefined

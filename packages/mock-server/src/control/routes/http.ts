@@ -37,6 +37,8 @@ export interface Controlled extends DashboardTarget {
     options: { readonly strict: boolean; readonly onWarning: (message: string) => void },
   ): Promise<readonly KubeObject[]>
   dump(resource?: string): Promise<readonly KubeObject[]>
+  /** Handles a request without the journal, faults and authorization. */
+  handleUnseen(request: KubeRequest): Promise<KubeResponse>
   /** A second API server on the same storage. After a reset, this is a new server. */
   readonly replica: Controlled
   /** Calls `listener` when the server closes. Returns an unsubscribe function. */
