@@ -49,7 +49,7 @@ export async function openWorkloads(workloads: readonly object[]): Promise<Editi
 
 async function open({ url, server }: ServedKubeServer, objects: readonly object[], hash: string): Promise<Editing> {
   await server.load(objects)
-  if (server.cluster.enabled) await server.cluster.settled()
+  if (hash === 'workloads') await server.cluster.settled()
   const dashboard = await openDashboard(url, { hash })
   const { page, row } = dashboard
   const editor = page.getByRole('textbox', { name: /as YAML$/ })

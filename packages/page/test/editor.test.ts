@@ -16,7 +16,7 @@ async function editMap(metadata?: object) {
   const editing = await openObjects([TEAM, configMap('a', { color: 'red' }, metadata), configMap('b')], 'configmaps')
   await editing.openObject('a')
   const maps = editing.kube.resource('v1', 'configmaps', { namespace: 'default' })
-  const names = async () => (await maps.list().all()).items.map(({ metadata }) => metadata.name)
+  const names = async () => (await maps.list().all()).items.map(({ metadata }) => metadata!.name)
   return { ...editing, maps, names }
 }
 
@@ -132,7 +132,7 @@ describe.skipIf(!hasBrowser)('Apply', () => {
     const { metadata, data } = await maps.get('a')
     expect(data).toEqual({ color: 'blue' })
     await button('Apply').click()
-    await outcome.getByText(`Stored as version ${metadata.resourceVersion}.`).waitFor()
+    await outcome.getByText(`Stored as version ${metadata!.resourceVersion}.`).waitFor()
   })
 
   it('saves twice while the cache is frozen', async () => {
@@ -296,7 +296,7 @@ describe.skipIf(!hasBrowser)('Delete', () => {
       .resource('rbac.authorization.k8s.io/v1', 'roles', { namespace: 'default' })
       .list()
       .all()
-    expect(items.map(({ metadata }) => metadata.name)).toEqual(['reader'])
+    expect(items.map(({ metadata }) => metadata!.name)).toEqual(['reader'])
   })
 
   it('explains a finalizer that blocks it, and the remedy works', async () => {

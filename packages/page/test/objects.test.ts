@@ -89,7 +89,7 @@ describe.skipIf(!hasBrowser)('objects', () => {
     expect(await row('gear').count()).toBe(0)
   })
 
-  it('replaces the objects after a reset that reaches the same resourceVersion again', async () => {
+  it('replaces the objects after a reset', async () => {
     const { server, row } = await openObjects([configMap('old')], 'configmaps')
     await row('old').waitFor()
     await server.reset()

@@ -90,7 +90,7 @@ describe.skipIf(!hasBrowser)('workloads', () => {
   it('stays on a pod that has disappeared, and offers no Delete', async () => {
     const { page, kube, button, openObject } = await openWorkloads([workload('Deployment', 'web')])
     const pods = kube.resource('v1', 'pods', { namespace: 'default' })
-    const { name } = (await pods.list().all()).items[0]!.metadata
+    const name = (await pods.list().all()).items[0]!.metadata!.name!
     await openObject('web')
     const objects = page.getByRole('combobox', { name: 'Object' })
     await objects.selectOption(`Pod ${name}`)

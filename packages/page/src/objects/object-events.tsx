@@ -12,7 +12,7 @@ import { namedOf } from './resources.ts'
 /** The Events about one object, kept up to date, with the latest first. */
 export function ObjectEvents({ object }: { readonly object: KubeObject }): JSX.Element {
   const { cluster, live } = usePage()
-  const { value: events, error } = useReloaded(() => listEvents(cluster, object), [object.metadata!.uid])
+  const { value: events, error } = useReloaded(() => listEvents(cluster, object), [object.metadata!.uid], 'each-second')
   if (error) return <p class="bad">Could not list the Events: {error}</p>
   if (!events?.length) return <p class="weak">{events ? 'No Events.' : 'Loading…'}</p>
   return (

@@ -41,7 +41,7 @@ export function useObjectTable(resource: ListedResource, namespace = ''): Object
       }
     }
   }, [resource.apiVersion, resource.plural, namespace])
-  const { value = EMPTY, error } = useReloaded(load, [load])
+  const { value = EMPTY, error } = useReloaded(load, [load], 'each-second')
   return { ...value, error }
 }
 

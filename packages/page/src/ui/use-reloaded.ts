@@ -3,7 +3,8 @@ import { useEffect, useMemo, useState } from 'preact/hooks'
 import { usePage } from '../page.ts'
 
 const PAUSE_MS = 250
-const REFRESH_MS = 750
+/** How soon `load` is called again without a change. A server that was reset can reach the same versions again. */
+const REFRESH_MS = { 'on-change': 10_000, 'each-second': 750, always: 0 }
 
 export interface Reloaded<T> {
   readonly value?: T
@@ -14,15 +15,13 @@ export interface Reloaded<T> {
 /**
  * Calls `load` again whenever the storage or a cache has changed, and after a failure. Calls never overlap.
  *
- * A visible page also calls it without a change, because ages advance, and a server that was reset can reach the same versions
- * again. That happens about once a second, and less often the longer `load` takes.
- *
- * @param when `always` polls without waiting for a change
+ * @param when `always` polls without waiting for a change. `each-second` keeps ages current while the page is visible,
+ * and slows down if `load` is slow
  */
 export function useReloaded<T>(
   load: () => Promise<T>,
   inputs: readonly unknown[],
-  when: 'on-change' | 'always' = 'on-change',
+  when: keyof typeof REFRESH_MS = 'on-change',
 ): Reloaded<T> {
   const { live } = usePage()
   // A result belongs to its inputs, so that not even one render shows it for others.
@@ -43,7 +42,7 @@ export function useReloaded<T>(
           )
           if (closed.signal.aborted) return
           loadedAt = next.error === undefined ? version : undefined
-          refreshAt = startedAt + REFRESH_MS + 20 * (performance.now() - startedAt)
+          refreshAt = startedAt + REFRESH_MS[when] + 20 * (performance.now() - startedAt)
           current.result = next.error === undefined ? next : { ...current.result, ...next }
           render(current.result)
         }
