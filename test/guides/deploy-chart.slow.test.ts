@@ -70,6 +70,60 @@ test('reports a failed hook, prunes nothing, and can be repeated', async () => {
   expect(await names('configmaps')).not.toContain('old')
 })
 
+const podHook = (script: string) => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'migrate', annotations },
+  spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox', command: ['sh', '-c', script] }] },
+})
+const weighted = (name: string, weight: string, script = 'true') =>
+  hook(script, { name, annotations: { ...annotations, 'helm.sh/hook-weight': weight } })
+
+test.each([
+  ['pre-upgrade Job', hook('exit 1'), hook('true')],
+  ['pre-install Job', hook('exit 1', { annotations: { 'helm.sh/hook': 'post-upgrade, pre-install' } }), hook('true')],
+  ['Pod', podHook('sleep 1; exit 1'), podHook('true')],
+])('keeps the old image if a %s fails, and rolls out once it succeeds', async (_, failing, passing) => {
+  const { deploy, server } = await start()
+  const running = async () => JSON.stringify(await server.dump('deployments'))
+  await deploy([deployment('web', 'web:1')])
+  await expect(deploy([deployment('web', 'web:2'), failing])).rejects.toThrow('migrate')
+  expect(await running()).not.toContain('web:2')
+  await deploy([deployment('web', 'web:2'), passing])
+  expect(await running()).toContain('web:2')
+})
+
+test('runs hooks by weight, after the objects that they need, and stops at the first failure', async () => {
+  const { deploy, names } = await start()
+  const settings = { ...configMap('settings'), metadata: { name: 'settings', annotations } }
+  const hooks = [weighted('last', '10'), weighted('failing', '0', 'exit 1'), weighted('first', '-5'), settings]
+  await expect(deploy(hooks)).rejects.toThrow('failing')
+  expect(await names('jobs')).toEqual(['failing', 'first'])
+  expect(await names('configmaps')).toContain('settings')
+})
+
+test('applies a hook with a TTL only once, because it may be gone by the second apply', async () => {
+  const { deploy, server } = await start()
+  const brief = { ...job('brief', 'true', { ttlSecondsAfterFinished: 600 }), metadata: { name: 'brief', annotations } }
+  await deploy([configMap('app'), brief])
+  expect(server.journal.writes({ verb: 'patch', resource: 'jobs', name: 'brief' })).toHaveLength(1)
+})
+
+test('changes no workload if a hook cannot be created, and can be repeated', async () => {
+  const { deploy, server, names } = await start()
+  server.control.failNext({ status: 403, match: { verb: 'patch', resource: 'jobs' } })
+  await expect(deploy([deployment('web', 'web:1'), hook('true')])).rejects.toThrow('injected fault')
+  expect(await names('deployments')).not.toContain('web')
+  await deploy([deployment('web', 'web:1'), hook('true')])
+  expect(await names('deployments')).toContain('web')
+})
+
+test('changes no workload if a hook has an invalid name', async () => {
+  const { deploy, names } = await start()
+  await expect(deploy([deployment('web', 'web:1'), hook('true', { name: 'Migrate_1' })])).rejects.toThrow('Migrate_1')
+  expect(await names('deployments')).not.toContain('web')
+})
+
 test('prunes nothing if Helm has printed nothing', async () => {
   const { deploy, names } = await start()
   await deploy([configMap('old')])
