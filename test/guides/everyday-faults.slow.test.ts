@@ -1,5 +1,6 @@
 // Runs single tasks of docs/everyday-tasks.md with bad input, twice and under faults.
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { controllerReference } from '../../packages/client/src/index.ts'
 import { deployment } from '../support/objects.ts'
 import { startSampleCluster } from './sample-cluster.ts'
 import { importSample, sampleWith } from './sample-folder.ts'
@@ -39,15 +40,50 @@ describe('Delete and recreate', () => {
     expect((await deployments.get('web')).metadata?.uid).toBe(metadata?.uid)
   })
 
-  test('finishes a run that was interrupted after the delete', async () => {
-    const { server, deployments } = await startDeployed()
-    server.control.failNext({ status: 403, match: { verb: 'patch', resource: 'deployments', name: 'web' } })
+  test('keeps what the Deployment owns, and the ReplicaSets of others', async () => {
+    const { server, kube, deployments, names } = await startDeployed()
+    const ownerReferences = [controllerReference(await deployments.get('web'))]
+    const metadata = { name: 'data', namespace, ownerReferences }
+    const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+    await kube.resource('v1', 'persistentvolumeclaims', { namespace }).create({ metadata, spec })
+    await kube.resource('v1', 'configmaps', { namespace }).create({ metadata })
+    const other = { ...deployment('other', 'web'), kind: 'ReplicaSet', metadata: { name: 'web-canary', namespace } }
+    await kube.apply(other, { fieldManager: 'colleague' })
+
+    await run(CHANGED, RECREATE)
+    await run(CHANGED, RECREATE)
+    await server.cluster.settled()
+
+    expect(await names('persistentvolumeclaims')).toEqual(['data'])
+    expect(await names('configmaps')).toContain('data')
+    const sets = await names('replicasets')
+    expect(sets).toHaveLength(2)
+    expect(sets).toContain('web-canary')
+  })
+
+  test('keeps the pods of a protected Deployment', async () => {
+    const { deployments, names } = await startDeployed()
+    await deployments.patch('web', { metadata: { annotations: { 'helm.sh/resource-policy': 'keep' } } })
+    const pods = await names('pods')
+    const warn = vi.spyOn(console, 'warn').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    await expect(run(CHANGED, RECREATE)).rejects.toThrow('immutable')
+    expect(await names('pods')).toEqual(pods)
+  })
+
+  test.each([
+    { verb: 'delete', resource: 'replicasets' },
+    { verb: 'patch', resource: 'deployments', name: 'web' },
+  ] as const)('finishes a run that was interrupted at the $verb of $resource', async (match) => {
+    const { server, deployments, names } = await startDeployed()
+    server.control.failNext({ status: 403, match })
     await expect(run(CHANGED, RECREATE)).rejects.toThrow('injected fault')
     await run(CHANGED, RECREATE)
     expect(await deployments.get('web')).toMatchObject({
       spec: { selector: { matchLabels: { app: 'front' } } },
       status: { readyReplicas: 1 },
     })
+    expect((await names('pods')).filter((name) => name?.startsWith('web-'))).toHaveLength(1)
   })
 })
 
