@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
+import type { FreshReadSession } from '../../packages/client/src/index.ts'
 import { serve } from '../../packages/mock-server/src/hosts/http.ts'
 import { followGuide } from '../../scripts/follow-guide.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
@@ -66,15 +67,56 @@ test('the program deletes its ConfigMap although the list is forbidden', { timeo
   expect(await names('configmaps')).not.toContain('freshread-quick-start')
 })
 
-test.each(['', undefined, '.', '..', '../secrets/db', '%2e%2e', '?', '#', 'theme?x', ' '])(
-  'remove(%j) sends nothing',
-  async (name) => {
-    const { url, server } = await startSampleCluster()
-    await server.load(configMap('theme'))
-    type Sample = { createSettings: (url: string) => { remove(name: unknown): Promise<unknown> } }
-    const { createSettings } = await importSample<Sample>(sampleWith('docs/quick-start.md', 'function createSettings'))
+interface Settings {
+  readonly session: FreshReadSession
+  create(name: string): Promise<{ data: { metadata: object } }>
+  remove(metadata: object): Promise<unknown>
+}
 
-    await expect(createSettings(url).remove(name)).rejects.toThrow('Invalid name')
+/** Returns the sample's module, and the metadata of the ConfigMap `theme` that it has created. */
+async function startSettings() {
+  const cluster = await startSampleCluster()
+  const code = sampleWith('docs/quick-start.md', 'function createSettings')
+  const { createSettings } = await importSample<{ createSettings: (url: string) => Settings }>(code)
+  const settings = createSettings(cluster.url)
+  onTestFinished(() => settings.session.close())
+  const { metadata } = (await settings.create('theme')).data
+  cluster.server.journal.clear()
+  return { ...cluster, settings, metadata }
+}
+
+test.each(['', undefined, '.', '..', '../secrets/db', '%2e%2e', '?', '#', 'theme?x', ' '])(
+  'remove sends nothing for the name %j',
+  async (name) => {
+    const { server, settings, metadata } = await startSettings()
+    await expect(settings.remove({ ...metadata, name })).rejects.toThrow('Invalid name')
     expect(server.journal.writes()).toEqual([])
   },
 )
+
+test('remove sends nothing without a uid', async () => {
+  const { server, settings } = await startSettings()
+  await expect(settings.remove({ name: 'theme' })).rejects.toThrow('uid of theme is missing')
+  expect(server.journal.writes()).toEqual([])
+})
+
+test('remove outlasts a 429, and a second call gets 404', async () => {
+  const { server, settings, metadata } = await startSettings()
+  server.control.failNext({ status: 429, retryAfterSeconds: 1 })
+  await settings.remove(metadata)
+  await expect(settings.remove(metadata)).rejects.toMatchObject({ status: 404 })
+})
+
+test("a retried remove keeps a colleague's new object of that name", async () => {
+  const { server, kube, settings, metadata, names } = await startSettings()
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  server.control.failNext({ status: 429, retryAfterSeconds: 1 })
+  // The colleague acts just before the retry is served.
+  async function replace() {
+    await maps.delete('theme')
+    await maps.create(configMap('theme'))
+  }
+  server.control.failNext(replace, { verb: 'delete' })
+  await expect(settings.remove(metadata)).rejects.toMatchObject({ status: 409 })
+  expect(await names('configmaps')).toContain('theme')
+})
