@@ -245,10 +245,10 @@ describe("serve({ preset: 'kind' })", () => {
 })
 
 describe('clientCertificate without the preset', () => {
-  it('warns under RBAC that a request with an invalid token is authenticated as the admin', async () => {
-    expectWarning(/a request with a wrong token or no credentials is the admin's/)
+  it('warns under RBAC that a request without credentials is authenticated as the admin', async () => {
+    expectWarning(/a request without credentials is the admin's/)
     const port = await served({ tls: true, clientCertificate: true, authorize: 'rbac' })
-    expect((await overTls(port, '/api/v1/pods', { headers: { authorization: 'Bearer wrong' } })).status).toBe(200)
+    expect((await overTls(port, '/api/v1/pods', {})).status).toBe(200)
   })
 
   it('returns 401 for an invalid token, without a warning, if the tokens option is set', async () => {

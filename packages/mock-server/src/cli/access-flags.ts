@@ -11,6 +11,7 @@ import { csvFields, readFlagFile, readFlagText } from './flag-values.ts'
 /** The flags for authentication, authorization and auditing. Most have the same names as kube-apiserver's flags. */
 export interface AccessFlags {
   readonly preset?: 'kind'
+  readonly tls?: boolean
   readonly authorizationMode?: 'AlwaysAllow' | 'RBAC'
   readonly tokenAuthFile?: string
   readonly clientCaFile?: string
@@ -41,16 +42,19 @@ type AccessOptions = Pick<
 
 /** Converts the flags to server options. */
 export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> {
-  const { authorizationMode, tokenAuthFile, clientCaFile, anonymousAuth, auditLogPath, auditPolicyFile } = flags
+  const { authorizationMode, tokenAuthFile, clientCaFile, auditLogPath, auditPolicyFile } = flags
   if (auditPolicyFile !== undefined && auditLogPath === undefined) {
     throw new Error('--audit-policy-file needs --audit-log-path')
   }
   const keyFile = flags.serviceAccountSigningKeyFile
+  // The preset defaults to RBAC, so `AlwaysAllow` needs an explicit `authorize` function that allows everything. That
+  // function must not let anonymous users in. Without TLS, though, the preset's clients cannot send credentials.
+  const overridesRbac = authorizationMode === 'AlwaysAllow' && flags.preset !== undefined
+  const { anonymousAuth = overridesRbac && flags.tls !== false ? false : undefined } = flags
   const checksCredentials = tokenAuthFile !== undefined || clientCaFile !== undefined || anonymousAuth === false
   return {
     ...(authorizationMode === 'RBAC' && { authorize: 'rbac' }),
-    // The preset defaults to RBAC, so `AlwaysAllow` needs an explicit `authorize` function that allows everything.
-    ...(authorizationMode === 'AlwaysAllow' && flags.preset && { authorize: () => true }),
+    ...(overridesRbac && { authorize: () => true }),
     ...(checksCredentials && { tokens: tokenAuthFile === undefined ? {} : await readTokens(tokenAuthFile) }),
     ...(keyFile !== undefined && { serviceAccountSigningKey: await readSigningKey(keyFile) }),
     ...(anonymousAuth !== undefined && { anonymousAuth }),

@@ -126,7 +126,9 @@ describe('freshread serve', { timeout: 60_000 }, () => {
 describe('freshread run', { timeout: 60_000 }, () => {
   it.each([
     [[], 403],
-    [['--authorization-mode', 'AlwaysAllow'], 200],
+    [['--authorization-mode', 'AlwaysAllow'], 401],
+    [['--authorization-mode', 'AlwaysAllow', '--anonymous-auth=true'], 200],
+    [['--authorization-mode', 'AlwaysAllow', '--no-tls'], 200],
     [['--no-tls'], 200],
   ])('with --preset kind %j, returns %d without credentials and 401 for a wrong token', async (flags, status) => {
     const program = `

@@ -210,5 +210,8 @@ describe('the command line', () => {
     expect(await open('--bind', '::', '--no-control')).not.toContain('control')
     const guarded = ['--bind', '::', '--no-control', '--authorization-mode', 'RBAC', '--token-auth-file', 'tokens.csv']
     expect(await open(...guarded)).toBeUndefined()
+    const tokensAlone = ['--bind', '::', '--no-control', '--token-auth-file', 'tokens.csv']
+    expect(await open(...tokensAlone)).toBeUndefined()
+    expect(await open(...tokensAlone, '--anonymous-auth=true')).toContain('without credentials')
   })
 })

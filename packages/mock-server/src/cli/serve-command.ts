@@ -75,7 +75,8 @@ export function exposureWarning(flags: ServerFlags): string | undefined {
   const authenticates = flags.preset
     ? flags.tls !== false || flags.tlsCertFile !== undefined
     : flags.tokenAuthFile !== undefined || flags.clientCaFile !== undefined
-  const isGuarded = flags.anonymousAuth === false || (authenticates && flags.authorizationMode === 'RBAC')
+  const limitsAnonymous = flags.authorizationMode === 'RBAC' || flags.anonymousAuth === undefined
+  const isGuarded = flags.anonymousAuth === false || (authenticates && limitsAnonymous)
   const who = control && controlFrom === 'anyone' ? 'any machine' : 'this machine only'
   const lines = [
     ...(isGuarded ? [] : [`Anyone who can reach ${bind} can read and write ${what} without credentials.`]),

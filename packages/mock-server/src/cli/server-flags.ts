@@ -93,7 +93,7 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
         .choices(['AlwaysAllow', 'RBAC'])
         .default('AlwaysAllow'),
     )
-    .option('--anonymous-auth <boolean>', 'Accept requests without credentials (default: true)', trueOrFalse)
+    .option('--anonymous-auth <boolean>', 'Accept requests without credentials (default: true, unless credentials are checked without RBAC)', trueOrFalse)
     .option('--no-control', 'Disable the control routes and the dashboard under /_freshread/')
     .addOption(
       new Option('--control-from <who>', 'Clients that can use the control routes')

@@ -236,12 +236,12 @@ export interface KubeServerOptions {
    */
   readonly journalBodies?: boolean
   /**
-   * The identity of requests without credentials. Default: `admin` in `system:masters`, or `system:anonymous` if
-   * `tokens` is set.
+   * The identity of requests without credentials. Default: `admin` in `system:masters`. If `tokens` is set,
+   * `anonymousAuth` decides instead.
    *
-   * Without `tokens`, an unknown token counts as no credentials. The exception is an unknown JWT when `authorize` is
-   * set: it gets 401, so that a service account token from an earlier server does not get the admin's rights. If this
-   * option is a function, the function chooses the user for such a JWT too.
+   * Without `tokens`, an unknown token counts as no credentials, with two exceptions that get 401: any unknown token
+   * under `authorize: 'rbac'`, and an unknown JWT if `authorize` is a function. If this option is a function, it chooses
+   * the user for those tokens too.
    */
   readonly user?: UserInfo | ((request: KubeRequest) => UserInfo)
   /**
@@ -253,7 +253,8 @@ export interface KubeServerOptions {
    */
   readonly tokens?: Readonly<Record<string, UserInfo>>
   /**
-   * Whether to accept requests without credentials when `tokens` is set. Default true.
+   * Whether requests without credentials come from `system:anonymous` when `tokens` is set. Otherwise they get 401.
+   * Default: true if `authorize` is set, as in kube-apiserver.
    *
    * If false, the dashboard and the control routes under `/_freshread/` need an admin: a member of `system:masters`, or
    * a user whose roles allow everything. These routes stay open: `state`, `caches`, `freeze`, `hold`, `deliver`,

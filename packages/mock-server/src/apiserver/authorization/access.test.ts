@@ -93,9 +93,36 @@ describe('authentication', () => {
     expect((await send(`GET ${PODS}`, { token: other.body.status!['token'] as string })).status).toBe(401)
   })
 
-  it('accepts any opaque token by default, but verifies service account tokens', async () => {
+  const allowAll = (): boolean => true
+  it.each<[name: string, options: KubeServerOptions, withoutToken: number, wrongToken: number]>([
+    ['no option', {}, 200, 200],
+    ['tokens', { tokens }, 401, 401],
+    ['tokens and anonymousAuth', { tokens, anonymousAuth: true }, 200, 401],
+    ['tokens and user', { tokens, user: tokens.jane }, 200, 401],
+    ['tokens and an authorize function', { tokens, authorize: allowAll }, 200, 401],
+    ['an authorize function', { authorize: allowAll }, 200, 200],
+    ['RBAC', { authorize: 'rbac' }, 200, 401],
+    ['RBAC and user', { authorize: 'rbac', user: tokens.root }, 200, 401],
+    ['RBAC and a user function', { authorize: 'rbac', user: () => tokens.jane }, 403, 403],
+  ])('with %s, decides who reads Secrets without a valid token', async (_, options, withoutToken, wrongToken) => {
+    kube = createKubeServer(options)
+    expect((await send('GET /api/v1/secrets')).status).toBe(withoutToken)
+    for (const token of ['wrong', 'eyes']) expect((await send('GET /api/v1/secrets', { token })).status).toBe(wrongToken)
+  })
+
+  it.each<KubeServerOptions>([{ tokens }, { authorize: 'rbac' }])('accepts adminToken with %o', async (options) => {
+    kube = createKubeServer(options)
+    for (const path of ['/api/v1/secrets', '/_freshread/replica/api/v1/secrets', '/_freshread/dump'])
+      expect((await send(`GET ${path}`, { token: kube.adminToken })).status).toBe(200)
+  })
+
+  it('with tokens alone, keeps Secrets from an anonymous caller of the control routes too', async () => {
+    kube = createKubeServer({ tokens })
+    expect((await kube.fetch('/_freshread/dump?resource=secrets')).status).toBe(401)
+  })
+
+  it('verifies service account tokens without the tokens option', async () => {
     await start({})
-    expect((await send(`GET ${PODS}`, { token: 'whatever' })).status).toBe(200)
     const { body } = await send(`POST ${ACCOUNT}/token`, { body: {} })
     const token = body.status!['token'] as string
     expect((await send('GET /api/v1/nodes', { token })).body.message).toMatch('system:serviceaccount:default:worker')

@@ -56,13 +56,13 @@ export function optionsBehindPort(given: KubeServerOptions, { certificate, trust
 }
 
 /**
- * Warns if the kubeconfig has a client certificate, but a request with an invalid token or no credentials still
+ * Warns if the kubeconfig has a client certificate, but a request without credentials still
  * authenticates as the admin. The certificate would lead users to assume that the server checks credentials.
  */
-export function warnIfAnyTokenIsAdmin(server: Server | undefined, { client }: PortSecurity): void {
+export function warnIfAnyoneIsAdmin(server: Server | undefined, { client }: PortSecurity): void {
   if (!client || !server?.access.authenticator.bypassesAuthorization) return
   printWarning(
-    'freshread: warning: despite the client certificate, a request with a wrong token or no credentials is the ' +
+    'freshread: warning: despite the client certificate, a request without credentials is the ' +
       "admin's. To reject it, add --preset kind or --anonymous-auth=false (in serve(): preset: 'kind' or tokens: {})",
   )
 }

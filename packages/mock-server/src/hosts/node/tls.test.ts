@@ -92,7 +92,7 @@ describe('a server with TLS', () => {
     }
     const groups = ['developers', 'testers', 'system:authenticated']
     expect(await who(jane)).toMatchObject({ username: 'jane', groups })
-    expect(await who({})).toMatchObject({ username: 'system:anonymous' })
+    expect(await who({})).toBe('Unauthorized')
     expect(await who(await janesCertificate())).toBe('Unauthorized')
     const first = await new Promise<string>((resolve, reject) => {
       const options = { ca, ...jane, method: 'POST', headers: { 'content-type': 'application/json' } }
