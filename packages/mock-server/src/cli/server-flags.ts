@@ -25,7 +25,6 @@ export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadF
   readonly cors?: readonly string[]
   readonly corsAllowedOrigins?: readonly string[]
   readonly allowPrivileged?: boolean
-  readonly allowForeignReset?: boolean
   readonly featureGates?: Readonly<Record<string, boolean>>
   readonly emulatedVersion?: string
   readonly seed?: number
@@ -93,7 +92,11 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
         .choices(['AlwaysAllow', 'RBAC'])
         .default('AlwaysAllow'),
     )
-    .option('--anonymous-auth <boolean>', 'Accept requests without credentials (default: true, unless credentials are checked without RBAC)', trueOrFalse)
+    .option(
+      '--anonymous-auth <boolean>',
+      'Accept requests without credentials (default: true, unless credentials are checked without RBAC)',
+      trueOrFalse,
+    )
     .option('--no-control', 'Disable the control routes and the dashboard under /_freshread/')
     .addOption(
       new Option('--control-from <who>', 'Clients that can use the control routes')

@@ -62,6 +62,8 @@ export interface KubeServerOptions {
    * The key-value store. Default: a new in-memory one. Servers that share one are replicas of a control plane, each
    * with its own caches. Every server also serves one such replica under the path `/_freshread/replica`.
    *
+   * Never pass a real cluster's etcd, because the server writes to its storage from the start.
+   *
    * A real etcd needs a running `clock`. It can ignore a progress request, which the cache repeats only as time passes.
    *
    * Replicas never allocate the same cluster IP or node port. Unlike kube-apiserver, the server stores a
