@@ -82,7 +82,7 @@ const CLIENT = `fetch(process.env.FRESHREAD_URL + '/api/v1/namespaces/default').
 /** Throws unless the built `freshread` command starts a server that responds to a request. */
 function checkCommand(): void {
   const command = join('packages', 'mock-server', 'dist', 'cli', 'main.mjs')
-  execFileSync(process.execPath, [command, 'run', '--no-in-cluster', '--', process.execPath, '-e', CLIENT], {
+  execFileSync(process.execPath, [command, 'run', '--', process.execPath, '-e', CLIENT], {
     stdio: 'inherit',
   })
 }

@@ -12,8 +12,7 @@ const TEST_TOOLS = new Set(['@types/node', 'fast-check', 'happy-dom', 'jsdom', '
 /** Runs a command with the project's programs on PATH, and returns whether it succeeded. */
 export function run(project: string, [command = '', ...args]: readonly string[], env: NodeJS.ProcessEnv = {}): boolean {
   const PATH = [join(project, 'node_modules/.bin'), process.env['PATH']].join(delimiter)
-  // FRESHREAD_NO_IN_CLUSTER stops `freshread run` from writing service account files, which the whole machine shares.
-  const variables = { ...process.env, PATH, FRESHREAD_NO_IN_CLUSTER: '1', ...env }
+  const variables = { ...process.env, PATH, ...env }
   return spawnSync(command, args, { cwd: project, stdio: 'inherit', env: variables }).status === 0
 }
 

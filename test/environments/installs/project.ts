@@ -29,7 +29,6 @@ export class Project {
     this.#isolation = {
       KUBECONFIG: join(this.directory, 'kubeconfig'),
       KUBERNETES_SERVICE_HOST: '',
-      FRESHREAD_NO_IN_CLUSTER: '1',
     }
     // Remove node_modules from PATH, so that the checkout's tools cannot hide a missing dependency.
     const systemPath = (process.env['PATH'] ?? '').split(delimiter).filter((entry) => !entry.includes('node_modules'))

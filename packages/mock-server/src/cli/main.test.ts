@@ -136,7 +136,7 @@ describe('freshread run', { timeout: 60_000 }, () => {
       const wrong = await fetch(url, { headers: { authorization: 'Bearer wrong' } })
       console.log((await fetch(url)).status + ' ' + wrong.status)`
     const command = [process.execPath, '--input-type=module', '--eval', program]
-    const { stdout } = await freshread('run', '--no-in-cluster', '--preset', 'kind', ...flags, '--', ...command)
+    const { stdout } = await freshread('run', '--preset', 'kind', ...flags, '--', ...command)
     expect(stdout).toBe(`${status} 401\n`)
   })
 
@@ -150,7 +150,6 @@ describe('freshread run', { timeout: 60_000 }, () => {
       process.exit(process.env.KUBERNETES_SERVICE_HOST ? 1 : 7)`
     const { code, stdout, stderr } = await freshread(
       'run',
-      '--no-in-cluster',
       '--',
       process.execPath,
       '--input-type=module',
@@ -170,7 +169,7 @@ describe('freshread run', { timeout: 60_000 }, () => {
       `---\n{ apiVersion: v1, kind: Namespace, metadata: { name: ops } }
 ---\n{ apiVersion: v1, kind: ServiceAccount, metadata: { name: x, namespace: ops } }`,
     )
-    const flags = ['--no-in-cluster', '--load', objects, '--service-account', 'ops/x']
+    const flags = ['--load', objects, '--service-account', 'ops/x']
     const { stdout } = await freshread('run', ...flags, 'sh', '-c', 'cat "$KUBECONFIG"')
     const config = new KubeConfig()
     config.loadFromString(stdout)
@@ -246,15 +245,13 @@ describe('files for clients', () => {
     await expect(writeKubeconfig(file, fresh)).rejects.toThrow('refusing to overwrite')
   })
 
-  it('the first run warns about its service account files, and a concurrent run gets no KUBERNETES_SERVICE_HOST', async () => {
+  it('a concurrent run gets a warning, and no KUBERNETES_SERVICE_HOST', async () => {
     using warn = vi.spyOn(console, 'error').mockReturnValue()
     const setUp = (url: string) => setUpInCluster(url, { token: 't', ca: 'c', namespace: 'n' }, join(folder, 'pod'))
     expect((await setUp('https://[::1]:1')).env).toEqual({
       KUBERNETES_SERVICE_HOST: '::1',
       KUBERNETES_SERVICE_PORT: '1',
     })
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/pod\. Every process.*--no-in-cluster/))
-    warn.mockClear()
     expect(await setUp('https://[::1]:2')).toStrictEqual({
       env: { KUBERNETES_SERVICE_HOST: undefined, KUBERNETES_SERVICE_PORT: undefined },
     })

@@ -10,7 +10,7 @@ import type { ServerFlags } from './server-flags.ts'
  */
 const STACK_SIZE_MB = 256
 
-type RunningServer = Omit<ServedKubeServer, 'server'>
+type RunningServer = Omit<ServedKubeServer, 'server' | 'kubeconfigFor'>
 
 interface ThreadData {
   readonly flags: ServerFlags

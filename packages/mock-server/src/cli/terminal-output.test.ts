@@ -36,7 +36,7 @@ describe('control characters are escaped', () => {
   it.each([
     ['a usage error', ['serve', `--${RAW}`]],
     ['a startup error', ['serve', '--port=0', '--token-auth-file', RAW]],
-    ['the name of a missing program', ['run', '--no-in-cluster', '--', RAW]],
+    ['the name of a missing program', ['run', '--', RAW]],
   ])('in %s', { timeout: 60_000 }, (_, args) => {
     const main = new URL('main.ts', import.meta.url).pathname
     const { stderr } = spawnSync(process.execPath, ['--conditions=@freshread/source', main, ...args])
