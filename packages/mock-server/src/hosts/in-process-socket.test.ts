@@ -28,9 +28,9 @@ const images: Images = {
   },
 }
 
-function clientOf({ fetch, webSocket }: KubeServer, options: Partial<KubeClientOptions> = {}): KubeClient {
+function clientOf({ fetch }: KubeServer, options: Partial<KubeClientOptions> = {}): KubeClient {
   const defaults = { baseURL: 'https://cluster.test', namespace: 'default', watchTransport: 'websocket' } as const
-  return new KubeClient({ ...defaults, fetch, webSocket, ...options })
+  return new KubeClient({ ...defaults, fetch, ...options })
 }
 
 async function start(serverOptions: KubeServerOptions = {}, clientOptions: Partial<KubeClientOptions> = {}) {
@@ -43,6 +43,22 @@ async function start(serverOptions: KubeServerOptions = {}, clientOptions: Parti
 function next(socket: ReturnType<KubeServer['webSocket']>, type: 'open' | 'message' | 'error' | 'close') {
   return new Promise<object>((resolve) => socket.addEventListener(type, resolve))
 }
+
+describe('a client with server.fetch', () => {
+  it("opens the server's sockets", async () => {
+    vi.stubGlobal('WebSocket', undefined)
+    onTestFinished(() => void vi.unstubAllGlobals())
+    const { pods } = await start()
+    expect(await execInPod(pods, 'a', ['echo', 'hello'])).toMatchObject({ stdout: 'hello\n' })
+  })
+
+  it('prefers its own webSocket option', async () => {
+    const webSocket = vi.fn<KubeServer['webSocket']>((...args) => server.webSocket(...args))
+    const { server, pods } = await start({}, { webSocket })
+    await execInPod(pods, 'a', ['true'])
+    expect(webSocket).toHaveBeenCalledOnce()
+  })
+})
 
 describe('server.webSocket', () => {
   it('has the standard readyState and its constants', async () => {

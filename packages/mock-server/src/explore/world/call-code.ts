@@ -37,6 +37,7 @@ export function callCode(
     return fetchFrom(isAbortable ? handler : unabortable, input, init)
   }
   const webSocket: RunContext['server']['webSocket'] = (...args) => new InProcessSocket(handler, ...args)
+  Object.assign(send, { webSocket })
   const calls = process.calls++
   const context: RunContext = {
     fetch: send,
