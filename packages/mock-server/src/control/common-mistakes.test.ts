@@ -1,4 +1,4 @@
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import { createKubeServer } from '../index.ts'
 
 const server = createKubeServer()
@@ -9,13 +9,11 @@ it.each([new Request('https://cluster.test/version'), '/version'])('handle(%s) s
 })
 
 it.each([
-  [{ verb: 'post' }, ["Did you mean verb: 'create'?"]],
-  [{ verb: 'put', namespace: 'shop' }, ["Did you mean verb: 'update'?"]],
-  [{ verb: 'post', resource: 'pods' }, ["Did you mean verb: 'create'?"]],
-  [{ verb: 'post', resource: '' }, []],
-])('the match %j logs the warnings %j', (match, warnings) => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-  onTestFinished(() => warn.mockRestore())
-  server.control.failNext({ status: 503, match })
-  expect(warn.mock.calls.flat()).toEqual(warnings.map((text) => expect.stringContaining(text)))
+  [{ verb: 'post' }, "Did you mean verb: 'create'?"],
+  [{ verb: 'put', namespace: 'shop' }, "Did you mean verb: 'update'?"],
+  [{ verb: 'post', resource: 'pods' }, "Did you mean verb: 'create'?"],
+  [{ resource: 'pods', subresource: 'logs' }, "Did you mean subresource: 'log'?"],
+])('a fault with the match %j throws', (match, hint) => {
+  expect(() => server.control.failNext({ status: 503, match })).toThrow(hint)
+  expect(() => server.control.throttle({ concurrency: 1, match })).toThrow(hint)
 })

@@ -62,6 +62,8 @@ describe('stale reads', () => {
 })
 
 describe('filters that can never match', () => {
+  const customKinds = [{ apiVersion: 'example.com/v1', kind: 'Widget' }]
+
   it.each([
     [{ resource: 'pod' }, "resource: 'pods'?"],
     [{ resource: 'ConfigMap' }, "resource: 'configmaps'?"],
@@ -74,22 +76,63 @@ describe('filters that can never match', () => {
     [{ group: 'apps/v1' }, "group: 'apps'?"],
     [{ resource: 'pods', subresource: 'logs' }, "subresource: 'log'?"],
     [{ status: '200' }, 'must be a number'],
-  ])('warns once about %o', (filter, hint) => {
-    const warn = vi.spyOn(console, 'warn').mockReturnValue()
-    const { journal } = start()
-    journal.entries({ resource: 'pods', verb: 'patch', subresource: 'status', group: '' })
-    journal.entries(filter as never)
-    journal.entries(filter as never)
-    expect(warn.mock.calls).toEqual([[expect.stringContaining(hint)]])
+    [{ resource: 'deployments', group: 'batch' }, "Use one of 'apps'"],
+    [{ resource: 'roles', group: 'authorization.k8s.io' }, "Use one of 'rbac.authorization.k8s.io'"],
+    [{ resource: 'deployments', version: 'v1beta1' }, "Use one of 'v1'"],
+    [{ resource: 'pods', subresource: 'nonsense' }, 'Use one of'],
+    [{ group: 'networking.k8s.oi' }, "group: 'networking.k8s.io'?"],
+    [{ version: 'V1' }, "version: 'v1'?"],
+    [{ resource: 'widget', group: 'example.com' }, "resource: 'widgets'?"],
+    [{ resource: 'gadgetry', verb: 'PATCH' }, "verb: 'patch'?"],
+    [{ resource: 'routes' }, 'For a CRD that is not installed, add its group'],
+  ])('throw for %o', async (filter, hint) => {
+    const { journal, ready } = start({ customKinds })
+    await ready()
+    for (const method of ['entries', 'writes'] as const) expect(() => journal[method](filter as never)).toThrow(hint)
+  })
+
+  it.each([
+    { resource: 'pods', verb: 'patch', subresource: 'status', group: '' },
+    { resource: 'certificates' },
+    { resource: 'certificates', group: 'cert-manager.io', version: 'v1alpha9', subresource: 'status' },
+    { resource: 'routes', group: 'route.openshift.io' },
+    { resource: 'services', group: 'serving.knative.dev' },
+    { resource: 'routes', group: 'example.com' },
+    { resource: 'widgets', version: 'v9' },
+    { group: 'tekton.dev' },
+  ])('do not include %o, which can match once its CRD is installed', async (filter) => {
+    const { journal, ready } = start({ customKinds })
+    await ready()
+    expect(journal.writes(filter)).toEqual([])
+  })
+
+  it('do not include a filter that finds a mistaken request', async () => {
+    const kube = start()
+    await kube.fetch('/api/v1/configmap')
+    expect(kube.journal.entries({ resource: 'configmap' })).toMatchObject([{ status: 404 }])
+  })
+
+  it.each([
+    ['writes', 'list', 'Did you mean reads()?'],
+    ['reads', 'create', 'Did you mean writes()?'],
+    ['writes', 'post', "Did you mean verb: 'create'?"],
+  ] as const)('throw in %s() for the verb %s', (method, verb, hint) => {
+    expect(() => start().journal[method]({ verb })).toThrow(hint)
+  })
+
+  it("do not include a fault for other paths, or for an absent CRD's group", async () => {
+    const kube = start()
+    kube.control.fail({ status: 503, match: { verb: 'post', resource: '' } })
+    kube.control.fail({ status: 503, match: { group: 'tekton.dev' } })
+    expect((await kube.fetch('/version', { method: 'POST' })).status).toBe(503)
+    expect((await kube.fetch('/apis/tekton.dev/v1/tasks')).status).toBe(503)
   })
 
   it('suggests the correct resource, verb or method for a mistyped filter in freeze, failNext and latency', () => {
-    const warn = vi.spyOn(console, 'warn').mockReturnValue()
     const { control } = start()
     expect(() => control.freeze({ resource: 'pod' })).toThrow("Did you mean resource: 'pods'?")
     expect(() => control.failNext({ status: 500, match: { verb: 'PATCH' } })).toThrow("Did you mean verb: 'patch'?")
-    control.latency(1, { method: 'patch' })
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("Did you mean method: 'PATCH'?"))
+    expect(() => control.latency(1, { method: 'patch' })).toThrow("Did you mean method: 'PATCH'?")
   })
 })
 

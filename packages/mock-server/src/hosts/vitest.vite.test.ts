@@ -401,9 +401,7 @@ describe('matchers', () => {
     expect(() => expect(kube).toHaveReceivedRequest({ verb: 'list' })).toThrow(
       /found 0.\nLast requests:\n {2}#1 DELETE/,
     )
-    const warn = vi.spyOn(console, 'warn').mockReturnValue()
     expect(() => expect(kube).not.toHaveReceivedRequest({ verb: 'DELETE' })).toThrow("Did you mean verb: 'delete'?")
-    warn.mockRestore()
   })
 
   test.extend({ kubeOptions: { journalLimit: 1 } })(
