@@ -182,3 +182,32 @@ describe('a server with TLS', () => {
     silent.destroy()
   })
 })
+
+describe('kubeconfigFor', () => {
+  const tokens = { secret: { username: 'jane', groups: [] } }
+
+  it.each<ServeOptions>([{ authorize: 'rbac' }, { preset: 'kind' }])('acts as the user with %o', async (options) => {
+    const { kubeconfigFor } = await start({ tokens, ...options })
+    const config = new KubeConfig()
+    config.loadFromString(kubeconfigFor({ token: 'secret', namespace: 'shop' }))
+    expect(config.getContextObject(config.currentContext)?.namespace).toBe('shop')
+    await expect(config.makeApiClient(CoreV1Api).listNamespace()).rejects.toMatchObject({
+      code: 403,
+      body: expect.stringContaining('jane'),
+    })
+  })
+
+  it('throws without TLS, where the token would not be sent', async () => {
+    const { kubeconfigFor } = await start({ tokens, tls: false })
+    expect(() => kubeconfigFor({ token: 'secret' })).toThrow('pass tls: true')
+  })
+
+  it.each([
+    ['jane', 'expected { token }'],
+    [{ token: '' }, 'expected { token }'],
+    [{ token: 'secret', groups: [] }, 'groups'],
+  ])('rejects %j', async (user, message) => {
+    const { kubeconfigFor } = await start({ tokens })
+    expect(() => kubeconfigFor(user as never)).toThrow(message)
+  })
+})
