@@ -160,6 +160,7 @@ export interface ClusterDelays {
  * - A Job's `ttlSecondsAfterFinished` counts as at least 30, so that Helm can see a hook's result.
  * - `LoadBalancer` Services get an address in 198.18.0.0/15. Nothing listens on it.
  * - An APIService becomes `Available` once its Service has a ready endpoint, but it adds no API.
+ * - Unless you enable webhooks, a CRD's conversion changes only `apiVersion`, and loses fields that the other version lacks.
  * - `metrics.k8s.io` works without an APIService, so a chart can create its own.
  *
  * #### Large workloads

@@ -269,8 +269,8 @@ export interface KubeServerOptions {
    * the origin of its URL. Each value is either a function that receives the review, or an origin to call, such as
    * `https://127.0.0.1:9443`.
    *
-   * A webhook that has a URL but no entry here is called at that URL. Without this option or `webhookHandlers`, no
-   * webhook is called, and CRD conversion changes only `apiVersion`.
+   * A webhook that has a URL but no entry here is called at that URL. Without this option or `webhookHandlers`,
+   * admission webhooks are skipped, and a request that needs a conversion webhook fails.
    *
    * The server converts an object to the version that the webhook's rules list. A call fails if its response exceeds
    * 3 MiB, or if it is redirected to another origin.
@@ -279,6 +279,8 @@ export interface KubeServerOptions {
   /**
    * Like `webhooks`, for fetch-style handlers such as those of `@freshread/client/extension`. They run in this process, and
    * need no certificate. A value is an array of `{ path, fetch }`, or one `{ fetch }` that serves every path.
+   *
+   * Any other webhook counts as unreachable, so its `failurePolicy` applies. Add `webhooks: {}` to call those with a URL.
    *
    * A handler's request is aborted at the webhook's timeout, and its redirects are not followed. Its second argument has
    * the server's `clock`, and an `onError` that logs to `console.error`.

@@ -1,10 +1,10 @@
 import type { KubeObject } from '@freshread/core'
-import { fieldsAt, listAt, stringAt } from '../apiserver/resources/fields.ts'
+import { listAt } from '../apiserver/resources/fields.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { printWarning } from '../lib/terminal.ts'
 
 /**
- * Warns once if a webhook is configured on a server that calls no webhooks. Otherwise a test could pass although its
+ * Warns once if an admission webhook is configured on a server that calls no webhooks. Otherwise a test could pass although its
  * webhook never ran.
  */
 export class SkippedWebhooks {
@@ -22,9 +22,5 @@ export class SkippedWebhooks {
 }
 
 function configuresWebhook({ kind }: Resource, object: KubeObject): boolean {
-  if (kind.endsWith('WebhookConfiguration')) return listAt(object, 'webhooks').length > 0
-  return (
-    kind === 'CustomResourceDefinition' &&
-    stringAt(fieldsAt(fieldsAt(object, 'spec'), 'conversion'), 'strategy') === 'Webhook'
-  )
+  return kind.endsWith('WebhookConfiguration') && listAt(object, 'webhooks').length > 0
 }

@@ -30,7 +30,7 @@ export function storageKeyOf(crd: CustomResourceDefinition): string {
  *
  * @param callsWebhooks whether to call conversion webhooks; if false, a conversion changes only the apiVersion
  */
-export function customResources(crd: CustomResourceDefinition, callsWebhooks = false): Resource[] {
+export function customResources(crd: CustomResourceDefinition, callsWebhooks: boolean): Resource[] {
   if (!isConditionTrue(crd, 'Established') || !crd.status?.acceptedNames?.plural) return []
   const versions = [...schemaVersions(crd).values()]
   const storage = versions.find(({ version }) => version.storage === true)

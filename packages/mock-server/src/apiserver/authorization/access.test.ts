@@ -107,7 +107,8 @@ describe('authentication', () => {
   ])('with %s, decides who reads Secrets without a valid token', async (_, options, withoutToken, wrongToken) => {
     kube = createKubeServer(options)
     expect((await send('GET /api/v1/secrets')).status).toBe(withoutToken)
-    for (const token of ['wrong', 'eyes']) expect((await send('GET /api/v1/secrets', { token })).status).toBe(wrongToken)
+    for (const token of ['wrong', 'eyes'])
+      expect((await send('GET /api/v1/secrets', { token })).status).toBe(wrongToken)
   })
 
   it.each<KubeServerOptions>([{ tokens }, { authorize: 'rbac' }])('accepts adminToken with %o', async (options) => {

@@ -1,12 +1,11 @@
 import type { KubeObject } from '@freshread/core'
 import { copyJSON, goQuote, messageOf, setOwn } from '@freshread/core/apiserver'
-import { callWebhook } from '../webhook-client/call.ts'
+import { callWebhook, type WebhookHost } from '../webhook-client/call.ts'
 import { WebhookFailure } from '../webhook-client/network.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 import { fieldsAt, listAt, stringAt } from '../resources/fields.ts'
 import type { WebhookConversion } from '../resources/resource.ts'
 import { newUid } from '../resources/system-fields.ts'
-import type { VerbHost } from '../request/scope.ts'
 import { validateAnnotations, validateLabels } from '../metadata/labels.ts'
 
 /** The timeout of a conversion webhook, in seconds. */
@@ -18,7 +17,7 @@ const TIMEOUT = 30
  * the webhook fails or its response is invalid.
  */
 export async function convertObject(
-  host: Pick<VerbHost, 'clock' | 'webhooks'>,
+  host: WebhookHost,
   { client, reviewVersions }: WebhookConversion,
   object: KubeObject,
   apiVersion: string,

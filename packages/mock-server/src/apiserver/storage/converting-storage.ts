@@ -2,7 +2,7 @@ import { StoredObject, type GroupResource, type KubeObject, type Storage, type W
 import { CorruptObjectCollector, CorruptObjectError, newCorruptObjectError, toError } from '@freshread/core/apiserver'
 import { onceForEach } from '../../lib/memoize.ts'
 import type { Resource } from '../resources/resource.ts'
-import type { VerbHost } from '../request/scope.ts'
+import type { WebhookHost } from '../webhook-client/call.ts'
 import { groupVersion } from '../resources/group-version.ts'
 import { convertObject } from './convert-object.ts'
 import { MappedWatch } from './mapped-watch.ts'
@@ -25,7 +25,7 @@ const conversionKeyOf = onceForEach((resource: Resource): object => ({ resource 
  * Wraps a custom resource's storage so that objects are converted between the stored and the requested version, with
  * the CRD's webhook if it has one. Reading an object fails if its stored version has been removed from the CRD.
  */
-export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource: Resource, storage: Storage): Storage {
+export function converting(host: WebhookHost, resource: Resource, storage: Storage): Storage {
   const { conversion, isRedefined, allVersions } = resource
   if (conversion === undefined && !isRedefined) return storage
   const apiVersion = groupVersion(resource)

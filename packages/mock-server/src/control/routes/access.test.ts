@@ -1,7 +1,6 @@
 import { MemoryKV, StoredValue } from '@freshread/core'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { ask, send } from '../../../test/requests.ts'
-import { widgetDefinition } from '../../../../../test/support/widgets.ts'
 import { createKubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
 import { redactBody, redactHeaders } from '../journal/redact.ts'
 
@@ -137,19 +136,15 @@ describe('reset on shared storage', () => {
   })
 })
 
-describe('a configured webhook', () => {
+describe('an admission webhook', () => {
   const clientConfig = { service: { namespace: 'a', name: 'b' } }
-  const crd = widgetDefinition()
-  const conversion = { strategy: 'Webhook', webhook: { clientConfig, conversionReviewVersions: ['v1'] } }
-  test.each([
-    { ...crd, spec: { ...(crd['spec'] as object), conversion } },
-    {
+  test('causes one warning while webhooks are disabled', async () => {
+    const object = {
       apiVersion: 'admissionregistration.k8s.io/v1',
       kind: 'MutatingWebhookConfiguration',
       metadata: { name: 'a' },
       webhooks: [{ name: 'a.example.com', clientConfig, sideEffects: 'None', admissionReviewVersions: ['v1'] }],
-    },
-  ])('of a $kind causes one warning while webhooks are disabled', async (object) => {
+    }
     using warn = vi.spyOn(console, 'warn').mockReturnValue()
     await start({ webhooks: {} }).load(object)
     await start().load([object, object])

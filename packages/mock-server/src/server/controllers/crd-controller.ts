@@ -83,7 +83,7 @@ export class CrdController {
       afterWrite: (resource, object, deleted) =>
         isCrdResource(resource) ? this.#observeOwnWrite(object, deleted) : verbs.afterWrite(resource, object, deleted),
     }
-    this.#served = new ServedCrds(host.registry, verbs.webhooks !== undefined, (key) => this.#retire(key))
+    this.#served = new ServedCrds(host.registry, !verbs.skipsConversion, (key) => this.#retire(key))
     this.#finalizer = new CrdFinalizer({
       clock: this.#clock,
       find: (name) => this.#crds.get(name),

@@ -2,6 +2,7 @@ import type { Clock, KubeObject } from '@freshread/core'
 import { messageOf } from '@freshread/core/apiserver'
 import { collectionPath, ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { serviceAccount } from '../../lib/auth/users.ts'
+import { isStorageVersion } from '../../apiserver/resources/group-version.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { ApiObject } from '../../cluster/framework/objects.ts'
 import { terminateNamespace, type NamespaceAccess } from '../../cluster/lifecycle/terminate-namespace.ts'
@@ -86,9 +87,10 @@ export class NamespaceTrigger {
   #contents(): Resource[] {
     const byKey = new Map<string, Resource>()
     for (const resource of this.#loopback.registry.all()) {
-      if (resource.namespaced && resource.verbs.includes('delete') && !byKey.has(resource.storageKey)) {
+      if (!resource.namespaced || !resource.verbs.includes('delete')) continue
+      // Prefer a CRD's storage version, because it needs no conversion webhook.
+      if (!byKey.has(resource.storageKey) || (resource.conversion && isStorageVersion(resource)))
         byKey.set(resource.storageKey, resource)
-      }
     }
     return [...byKey.values()]
   }

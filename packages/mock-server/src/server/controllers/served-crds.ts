@@ -3,6 +3,7 @@ import { isConditionTrue } from '../../apiserver/apiextensions/definition/condit
 import { compareKubeVersions } from '../../apiserver/apiextensions/kube-version.ts'
 import { customResources, storageKeyOf } from '../../apiserver/apiextensions/resource.ts'
 import type { CustomResourceDefinition } from '../../apiserver/apiextensions/types.ts'
+import { isStorageVersion } from '../../apiserver/resources/group-version.ts'
 import type { MutableRegistry } from '../../apiserver/resources/mutable-registry.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 
@@ -28,9 +29,10 @@ export class ServedCrds {
     this.#retire = retire
   }
 
-  /** Returns the resource for a CRD's first served version. */
+  /** Returns the resource for a CRD's storage version, which needs no conversion, or else for its first served version. */
   find(name: string): Resource | undefined {
-    return this.#served.get(name)?.resources[0]
+    const resources = this.#served.get(name)?.resources
+    return resources?.find(isStorageVersion) ?? resources?.[0]
   }
 
   /** Updates the resources that are served for a CRD. Pass `undefined` if the CRD was deleted. */

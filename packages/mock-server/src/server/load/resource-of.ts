@@ -58,5 +58,5 @@ async function unservedVersion(
   )
   if (crd?.spec?.versions == null) return undefined
   const versions = crd.spec.versions.map((one) => ({ ...one, served: one.name === version }))
-  return customResources({ ...crd, spec: { ...crd.spec, versions } }, host.webhooks !== undefined)[0]
+  return customResources({ ...crd, spec: { ...crd.spec, versions } }, !host.skipsConversion)[0]
 }
