@@ -1,3 +1,4 @@
+import { isErrorNamed } from '@freshread/core/apiserver'
 import type { ServerEvent } from '@freshread/mock-server'
 import type { DashboardInfo, Difference } from './dashboard-routes.ts'
 
@@ -69,7 +70,7 @@ function asAdmin(path: string): string {
 export async function ensureOk(pending: Promise<Response>): Promise<Response> {
   const response = await pending.catch((error: unknown) => {
     // Each browser has its own words for this, such as "Failed to fetch".
-    throw error instanceof TypeError ? new Error('The server did not respond.', { cause: error }) : error
+    throw isErrorNamed(error, 'TypeError') ? new Error('The server did not respond.', { cause: error }) : error
   })
   if (response.ok) return response
   const text = await response.text()

@@ -55,6 +55,18 @@ describe.skipIf(!hasBrowser)('the connection', () => {
     expect(await page.getByRole('alert').count()).toBe(0)
   })
 
+  it('runs the lab after a first attempt during an outage', async () => {
+    const { url, server } = await startServer()
+    const { page, button } = await openDashboard(url, { hash: 'lab' })
+    await page.getByRole('textbox', { name: 'Timed controls' }).fill('')
+    const end = server.control.outage()
+    await button('Run').click()
+    await page.getByText('The lab could not download its code').waitFor()
+    await end()
+    await button('Run').click()
+    await page.getByRole('region', { name: 'With a session' }).getByText('found ["settings"]').waitFor()
+  })
+
   it("offers a reload if a tab's file is gone, as after an upgrade", async () => {
     const { page, button, openTab } = await openDashboard((await startServer()).url)
     await page.route(/assets\/lab-/, (route) => route.fulfill({ status: 404 }), { times: 1 })

@@ -39,7 +39,7 @@ export class Recorder {
       count++
       const faults = schedule.split(',').flatMap((fault) => (Number.parseInt(fault) === count ? fault.trim() : []))
       for (const fault of faults) this.say(`schedule: ${fault}`)
-      const request = new Request(input instanceof Request ? input : new URL(input, location.origin), init)
+      const request = new Request(typeof input === 'string' ? new URL(input, location.origin) : input, init)
       const { method, headers, signal } = request
       const { pathname, search } = new URL(request.url)
       const url = pathname + search

@@ -1,6 +1,7 @@
 import { signal, type Signal } from '@preact/signals'
 import type { Experiment } from './scenarios.ts'
 import type { Transcripts, Update } from './transcripts.ts'
+// oxlint-disable-next-line import/default -- the build turns this import into the worker's URL
 import workerUrl from './worker.ts?worker&url'
 
 /** The interval between redraws while an experiment runs. */
@@ -49,7 +50,7 @@ export class Runner {
     }
     worker.addEventListener('message', receive, { signal: listening.signal })
     worker.addEventListener('error', fail, { signal: listening.signal })
-    worker.postMessage(experiment)
+    worker.postMessage(experiment, [])
     this.#finish = finish
     this.isRunning.value = true
   }
