@@ -112,7 +112,7 @@ test("a retried remove keeps a colleague's new object of that name", async () =>
   const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   server.control.failNext({ status: 429, retryAfterSeconds: 1 })
   // The colleague acts just before the retry is served.
-  async function replace() {
+  async function replace(): Promise<undefined> {
     await maps.delete('theme')
     await maps.create(configMap('theme'))
   }
