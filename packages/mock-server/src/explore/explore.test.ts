@@ -208,6 +208,23 @@ describe('explore', () => {
     await expect(explored).rejects.toThrow("under the schedule '2 stale'")
   })
 
+  test('with outsideMs, wakes a program that sleeps before a retry', async () => {
+    const statuses: number[] = []
+    const run = async ({ server, schedule }: RunContext): Promise<void> => {
+      const served = await serve({ server })
+      const list = async (): Promise<number> => {
+        const response = await fetch(served.url + PODS)
+        await response.text()
+        if (schedule !== '') statuses.push(response.status)
+        return response.status
+      }
+      while ((await list()) === 429) await wait(1000)
+      await served.close()
+    }
+    await explore({ run, outsideMs: 200, schedules: { only: '1 notYet' } })
+    expect(statuses).toEqual([429, 200])
+  })
+
   test('restores timers and random numbers', async () => {
     const before = [Date, setTimeout, Math.random, crypto.randomUUID]
     await explore({ run: careful, schedules: { upTo: 1 } })

@@ -190,7 +190,8 @@ export interface ExploreOptions {
    * `node:crypto`. It does not wait for files, sockets, zlib, or a crypto function that was saved before `explore`
    * started, such as a `promisify(scrypt)` at the top of a module. For those, set this option.
    *
-   * If your client needs a URL, also call `serve` to expose the run's `server` over HTTP:
+   * For client-node, use `makeKubeConfig(fetch)` from `@freshread/client/client-node` instead. If another client cannot
+   * use `fetch`, also call `serve` to expose the run's `server` over HTTP:
    *
    * ```ts
    * await explore({
@@ -204,8 +205,8 @@ export interface ExploreOptions {
    * })
    * ```
    *
-   * Such runs are slower, find fewer hot loops, and are not checked for determinism. Their virtual time advances only
-   * while a request or a watch is open, so your code must not sleep at other times.
+   * Such runs are slower, find fewer hot loops, and are not checked for determinism. Their virtual time is only about
+   * ten times as fast as real time.
    */
   readonly outsideMs?: number
   /**

@@ -320,8 +320,9 @@ export class Run {
       } else if (this.#isIdle(notBefore)) return 'idle'
       else {
         // With real I/O, a silent program may still be working, so virtual time normally stands still. Advance time
-        // only if a request or watch is open, because the server could then be waiting for a timer.
-        if (this.#time.isOutside && this.#open + this.#silences.size === 0 && this.#world.openWatches === 0) continue
+        // only if the program has a timer, or if a request or watch is open, for which the server may have one.
+        const pending = this.#time.timers.size + this.#open + this.#silences.size + this.#world.openWatches
+        if (this.#time.isOutside && pending === 0) continue
         await this.#world.leave()
         this.#time.pass()
         continue

@@ -9,7 +9,7 @@ import type { Coverage } from './report/coverage.ts'
 export interface RunContext {
   /** Sends requests to the mock server, ignoring the URL's host. It also accepts a path without a host. */
   readonly fetch: typeof globalThis.fetch
-  /** The server behind `fetch`. If your client needs an address, pass this server to `serve()` and set `outsideMs`. */
+  /** The server behind `fetch`. If your client cannot use `fetch`, pass this server to `serve()` and set `outsideMs`. */
   readonly server: KubeServer
   /** This run's schedule, in the syntax of `schedules.only`. Empty for the fault-free run. */
   readonly schedule: string
