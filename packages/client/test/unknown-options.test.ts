@@ -166,7 +166,7 @@ const WITHOUT_OPTIONS = `
   annotationsChanged attachDebugLog attachFreshRead attachKubeConfig controllerOf controllerReference findCondition
   formatManifests formatQuantity freshMutation freshReadHttpLibrary freshReadInterceptor generationChanged hasFinalizer
   isAlreadyExists isApplyError isConditionTrue isConflict isForbidden isGone isJobFailedError isKubeError isNotFound
-  labelsChanged liveListQuery makeApi matchFields matchLabels matchSelector mayHaveBeenApplied mergeEdit microTime
+  labelsChanged liveListQuery makeApi makeKubeConfig matchFields matchLabels matchSelector mayHaveBeenApplied mergeEdit microTime
   nextCondition objectQuery parseQuantity parseRequest removeCondition resourceKey setCondition setControllerReference
   setOwnerReference systemClock triesOf useConnection wrapFetch
 `

@@ -16,7 +16,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
     defineResource findCondition formatManifests formatQuantity freshReadToken generationChanged hasFinalizer
     isAlreadyExists isForbidden
     isApplyError isConditionTrue isConflict isGone isJobFailedError isKubeError isNotFound labelsChanged
-    listContexts makeKubeClient matchFields matchLabels matchSelector mayHaveBeenApplied microTime nextCondition
+    listContexts makeKubeClient makeKubeConfig matchFields matchLabels matchSelector mayHaveBeenApplied microTime nextCondition
     operatorManifests parseManifests parseQuantity parseRequest readinessOf removeCondition resourceKey setCondition
     setControllerReference setOwnerReference systemClock triesOf`),
   ...members('CacheView', 'followInformers getSnapshot'),

@@ -7,12 +7,12 @@ import { freshReadInterceptor } from '@freshread/client/undici'
 import { type HttpLibrary, IsomorphicFetchHttpLibrary } from '@kubernetes/client-node'
 import { type AxiosInstance, create } from 'axios'
 import { Agent } from 'undici'
+import { httpLibraryOver } from '../../../packages/client/src/adapters/client-node/fetch-library.ts'
 import {
   type Send,
   axiosSender,
   clientNodeSender,
   fetchSender,
-  httpLibraryOver,
   kubeClientSender,
   undiciSender,
 } from '../../../packages/client/test/support/http-clients.ts'

@@ -13,12 +13,12 @@ import {
   axiosSender,
   clientNodeSender,
   fetchSender,
-  httpLibraryOver,
   kubeClientSender,
 } from '../../test/support/http-clients.ts'
 import { BASE } from '../../test/support/stubs/scripted-session.ts'
 import { NOT_YET, configMap, configMapList, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { attachFreshRead } from './axios/axios.ts'
+import { httpLibraryOver } from './client-node/fetch-library.ts'
 import { freshReadHttpLibrary } from './client-node/http-library.ts'
 import { wrapFetch } from './fetch/fetch.ts'
 import type { DispatchHandler, DispatchOptions } from './undici/attempt.ts'

@@ -1,6 +1,7 @@
 import { create, type AxiosRequestConfig } from 'axios'
 import * as undici from 'undici'
 import { attachFreshRead } from '../../src/adapters/axios/axios.ts'
+import { httpLibraryOver } from '../../src/adapters/client-node/fetch-library.ts'
 import { freshReadHttpLibrary } from '../../src/adapters/client-node/http-library.ts'
 import { wrapFetch } from '../../src/adapters/fetch/fetch.ts'
 import { freshReadInterceptor } from '../../src/adapters/undici/undici.ts'
@@ -14,7 +15,6 @@ import {
   axiosSender,
   clientNodeSender,
   fetchSender,
-  httpLibraryOver,
   kubeClientSender,
   undiciSender,
 } from './http-clients.ts'

@@ -1,12 +1,6 @@
 // Sends one kind of request through each of the five HTTP clients, for this package's tests and for `test/consistency`.
 // The caller creates the client, and so chooses its transport and whether it has a session.
-import {
-  type HttpLibrary,
-  type HttpMethod,
-  RequestContext,
-  ResponseContext,
-  wrapHttpLibrary,
-} from '@kubernetes/client-node'
+import { type HttpLibrary, type HttpMethod, RequestContext } from '@kubernetes/client-node'
 import { type AxiosInstance, type AxiosResponse, isAxiosError } from 'axios'
 import type { KubeClient } from '../../src/api/kube-client.ts'
 import { KubeError } from '../../src/api/kube-error.ts'
@@ -138,25 +132,6 @@ export function clientNodeSender(
       chunks: () => response.body.stream()!,
     }
   }
-}
-
-/** client-node's transport, on top of a `fetch`. */
-export function httpLibraryOver(fetch: Fetch): HttpLibrary {
-  return wrapHttpLibrary({
-    async send(request) {
-      const response = await fetch(request.getUrl(), {
-        method: request.getHttpMethod(),
-        headers: request.getHeaders(),
-        body: (request.getBody() as string | undefined) ?? null,
-        signal: request.getSignal() ?? null,
-      })
-      return new ResponseContext(response.status, Object.fromEntries(response.headers), {
-        text: () => response.text(),
-        binary: async () => Buffer.from(await response.arrayBuffer()),
-        stream: () => response.body,
-      })
-    },
-  })
 }
 
 /** A `KubeClient` returns only a body, so every success has the status 200, and no response has headers. */

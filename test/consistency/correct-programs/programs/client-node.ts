@@ -12,7 +12,7 @@ import {
   type HttpLibrary,
   type V1ConfigMap,
 } from '@kubernetes/client-node'
-import { httpLibraryOver } from '../../../../packages/client/test/support/http-clients.ts'
+import { httpLibraryOver } from '../../../../packages/client/src/adapters/client-node/fetch-library.ts'
 import { CONFIG_MAPS, oneTheme, stored, themesAreLabelled, userEditsThemes } from '../fixtures.ts'
 import type { Context, Program } from '../program.ts'
 import { jsonLines, repeat, sleep } from './rest.ts'
