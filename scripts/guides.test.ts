@@ -21,7 +21,9 @@ const guides = globSync('*.md', { cwd: join(root, 'docs/guides') }).map((name) =
   name,
   markdown: readFileSync(join(root, 'docs/guides', name), 'utf8'),
 }))
-const withCode = guides.filter(({ markdown }) => MARKER.test(markdown))
+const withCode = globSync('docs/{guides,client}/*.md', { cwd: root })
+  .map((name) => ({ name, markdown: readFileSync(join(root, name), 'utf8') }))
+  .filter(({ markdown }) => MARKER.test(markdown))
 const withProject = guides.flatMap(({ name, markdown }) => {
   const example = COPIED_EXAMPLE.exec(markdown)?.[1]
   return example === undefined ? [] : [{ name, example }]

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { updateIncludes } from './includes.ts'
 
 const root = join(import.meta.dirname, '..')
-for (const page of globSync('docs/guides/*.md', { cwd: root })) {
+for (const page of globSync('docs/{guides,client}/*.md', { cwd: root })) {
   const path = join(root, page)
   writeFileSync(path, updateIncludes(readFileSync(path, 'utf8'), root))
 }
