@@ -1,17 +1,15 @@
-import { request } from 'node:https'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KubeClient } from '@freshread/client'
 import type { RealServer } from '../../../test/support/real-server/real-server.ts'
-import { SMALL_PRIORITY_LEVEL } from '../small-priority-level.ts'
+import { SMALL_PRIORITY_LEVEL, occupySeats } from '../small-priority-level.ts'
 import { type Target, targetOf } from '../target.ts'
-import { COLLECTION, type Client, namespace } from './client.ts'
+import { type Client, namespace } from './client.ts'
 
 const ROUNDS = 6
 const OBJECTS_PER_ROUND = 5
 const PATCHES = 10
 const PATCH_INTERVAL_MS = 300
 const THROTTLED_MS = 2000
-const SEATS = 5
 
 /** Counts the objects that do not end with the value of their last successful patch. */
 export async function measureUndoneWrites(
@@ -45,21 +43,4 @@ export async function measureUndoneWrites(
   }
   const objects = ROUNDS * OBJECTS_PER_ROUND
   return { [`wrong final states, of ${objects}`]: wrong, [`failed patches, of ${objects * PATCHES}`]: failed }
-}
-
-/** Fills the priority level with dry runs, whose bodies end only when you call the returned function. */
-async function occupySeats({ url, ca, token }: Target): Promise<() => void> {
-  const options = {
-    method: 'POST',
-    ca,
-    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
-  }
-  const uploads = Array.from({ length: SEATS }, () =>
-    request(`${url}${COLLECTION}?dryRun=All`, options, (response) => response.resume()),
-  )
-  for (const upload of uploads) upload.flushHeaders()
-  await sleep(500)
-  return () => {
-    for (const upload of uploads) upload.end(JSON.stringify({ metadata: { name: 'seat' } }))
-  }
 }
