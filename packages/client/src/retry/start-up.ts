@@ -11,8 +11,13 @@ export class StartUpGrace {
     if (!isAvailable) this.#endsAt = -Infinity
   }
 
-  /** Records a 403, and returns whether it falls within the grace period and may be retried. */
-  covers(now: number): boolean {
+  /**
+   * Records a 403, and returns whether it falls within the grace period and may be retried.
+   *
+   * @param showsStart the 403 shows that its server is starting, so it has a grace period even if it is the first result
+   */
+  covers(now: number, showsStart = false): boolean {
+    if (showsStart && this.#endsAt === -Infinity) this.renew()
     return now < (this.#endsAt ??= now + START_UP_MS)
   }
 
