@@ -63,7 +63,7 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
           <Fact
             name="client watches"
             value={state.watches}
-            title="Open watches of clients. The table of caches also counts those of the simulated cluster and the dashboard"
+            title="Open watches of clients. The table of caches also counts those of the simulated cluster"
           />
         </dl>
       )}
