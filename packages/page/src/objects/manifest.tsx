@@ -1,4 +1,3 @@
-import type { KubeObject } from '@freshread/client'
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { usePage } from '../page.ts'
@@ -36,8 +35,9 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
   const logView = object && resource.name === 'pods' ? <PodLog pod={object} /> : logs
   const views = logView ? ['YAML', 'Events', 'Logs'] : ['YAML', 'Events']
   const title = object?.name ?? draft.label
-  const isGone = stored !== undefined && stored?.metadata!.uid !== original?.metadata!.uid
-  const notice = isBusy ? undefined : noticeOf(original, stored)
+  const [opened, current] = [original?.metadata, stored?.metadata]
+  const isGone = stored === null || Boolean(opened && current && current.uid !== opened.uid)
+  const hasChanged = !isGone && opened && current && current.resourceVersion !== opened.resourceVersion
   const latest = stored ?? original
 
   const submit = async (): Promise<void> => {
@@ -74,6 +74,13 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
         </button>
       </header>
       {children}
+      {isGone && !isBusy && (
+        <p class="notice">
+          {stored
+            ? 'This object was deleted and created again. Reload shows the new YAML.'
+            : 'This object has been deleted.'}
+        </p>
+      )}
       {latest?.metadata!.deletionTimestamp && stored !== null && <p class="notice">{explainTermination(latest)}</p>}
       <p role="status" class={outcome?.isBad ? 'bad' : 'weak'} tabIndex={outcome?.isBad ? 0 : undefined}>
         {outcome?.text}
@@ -95,7 +102,9 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
       <YamlEditor draft={draft} label={`${title} as YAML`} hidden={view.value !== 'YAML'} onSubmit={submit} />
       {latest && view.value === 'Events' && <ObjectEvents object={latest} />}
       {view.value === 'Logs' && logView}
-      {notice && (isGone || view.value === 'YAML') && <p class="notice">{notice}</p>}
+      {hasChanged && !isBusy && !outcome?.conflict && view.value === 'YAML' && (
+        <p class="weak">This object has changed since you opened it. Apply merges your edit with those changes.</p>
+      )}
     </article>
   )
 }
@@ -103,14 +112,4 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
 /** The first click of a double click can put another button under the pointer. */
 function ignoreRepeatedClick(event: MouseEvent): void {
   if (event.detail > 1) event.stopPropagation()
-}
-
-/** Says how storage differs from the version in the editor. `stored` is `null` if the object does not exist. */
-function noticeOf(original: KubeObject | undefined, stored: KubeObject | null | undefined): string | undefined {
-  if (stored === null) return 'This object has been deleted.'
-  if (!original || !stored) return undefined
-  const [opened, current] = [original.metadata!, stored.metadata!]
-  if (current.uid !== opened.uid) return 'This object was deleted and created again. Reload shows the new YAML.'
-  if (current.resourceVersion === opened.resourceVersion) return undefined
-  return 'This object has changed since you opened it. Apply keeps those changes, and Reload shows them.'
 }
