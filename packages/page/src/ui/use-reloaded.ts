@@ -3,6 +3,8 @@ import { useEffect, useMemo, useState } from 'preact/hooks'
 import { usePage } from '../page.ts'
 
 const PAUSE_MS = 250
+/** A call that spans an open dialog or a suspended computer seems slow, and must not delay the next one for minutes. */
+const MAX_COUNTED_MS = 2000
 /** How soon `load` is called again without a change. A server that was reset can reach the same versions again. */
 const REFRESH_MS = { 'on-change': 10_000, 'each-second': 750, always: 0 }
 
@@ -34,6 +36,7 @@ export function useReloaded<T>(
       let refreshAt = 0
       while (!closed.signal.aborted) {
         const startedAt = performance.now()
+        const tookMs = (): number => Math.min(performance.now() - startedAt, MAX_COUNTED_MS)
         const version = JSON.stringify([live.isConnected.peek(), live.state.peek()])
         if (when === 'always' || version !== loadedAt || (startedAt >= refreshAt && !document.hidden)) {
           const next = await load().then<Reloaded<T>, Reloaded<T>>(
@@ -42,12 +45,12 @@ export function useReloaded<T>(
           )
           if (closed.signal.aborted) return
           loadedAt = next.error === undefined ? version : undefined
-          refreshAt = startedAt + REFRESH_MS[when] + 20 * (performance.now() - startedAt)
+          refreshAt = startedAt + REFRESH_MS[when] + 10 * tookMs()
           current.result = next.error === undefined ? next : { ...current.result, ...next }
           render(current.result)
         }
         // Large lists must leave most of the server's time to its other clients.
-        await delay(systemClock, PAUSE_MS + 3 * (performance.now() - startedAt))
+        await delay(systemClock, PAUSE_MS + 3 * tookMs())
       }
     }
     void follow()
