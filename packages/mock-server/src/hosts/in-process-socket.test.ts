@@ -52,6 +52,16 @@ describe('a client with server.fetch', () => {
     expect(await execInPod(pods, 'a', ['echo', 'hello'])).toMatchObject({ stdout: 'hello\n' })
   })
 
+  it('gets the sockets of an explore() run too', async () => {
+    await explore({
+      async run({ fetch, server }) {
+        expect(fetch).toHaveProperty('webSocket', server.webSocket)
+        await fetch('/api/v1/namespaces')
+      },
+      always: () => undefined,
+    })
+  })
+
   it('prefers its own webSocket option', async () => {
     const webSocket = vi.fn<KubeServer['webSocket']>((...args) => server.webSocket(...args))
     const { server, pods } = await start({}, { webSocket })
