@@ -1,4 +1,6 @@
 // The places of the chart's marks and axes, in Chromium.
+import { MemoryKV } from '@freshread/core'
+import { LaggedKV } from '@freshread/core/testing'
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
@@ -49,6 +51,21 @@ describe.skipIf(!hasBrowser)('the chart', () => {
     await page.reload()
     await page.getByLabel('Time range').selectOption('10 min')
     expect(await drawnVersions(page, 6)).toEqual([...expected, cached])
+  })
+
+  it('draws the earlier reads of an external storage at their versions', async () => {
+    // The server cannot look into this storage, as with etcd.
+    const { url, server } = await startServer({ storage: new LaggedKV(new MemoryKV()) })
+    await post(server, SECRETS, { metadata: { name: 'a' } })
+    await server.fetch(SECRETS)
+    const { revision } = await server.control.state()
+    server.control.freeze()
+    await post(server, SECRETS, { metadata: { name: 'b' } })
+    await server.fetch(`${SECRETS}?resourceVersion=0`)
+    await server.fetch(`${SECRETS}/b`)
+    const { page } = await openDashboard(url)
+    await page.getByLabel('Time range').selectOption('10 min')
+    expect(await drawnVersions(page, 3)).toEqual([revision, revision, revision + 1])
   })
 
   it('holds its axes and lines while it is paused', async () => {

@@ -71,6 +71,16 @@ describe.skipIf(!hasBrowser)('faults', () => {
     }
   })
 
+  it("shows the server's error for a fault that it refuses, and promises nothing", async () => {
+    const { page, button } = await openDashboard((await startServer()).url, { hash: 'faults' })
+    await button('Fail').click()
+    await page.getByText('will return 500').waitFor()
+    await page.getByRole('form', { name: 'Add latency' }).getByLabel('By').fill('9999999999')
+    await button('Delay').click()
+    await page.getByRole('alert').getByText('ms must be a number of milliseconds').waitFor()
+    expect(await page.locator('.said').getByRole('status').textContent()).toBe('')
+  })
+
   it('says when another latency rule adds to a delay', async () => {
     const { url, server } = await startServer()
     const { page, button } = await openDashboard(url, { hash: 'faults' })
