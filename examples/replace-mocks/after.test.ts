@@ -1,11 +1,8 @@
 import type { KubeServer } from '@freshread/mock-server'
 import { test } from '@freshread/mock-server/vitest'
 import { ApiException } from '@kubernetes/client-node'
-import { vi } from 'vitest'
+// This module reads the kubeconfig as it loads, so it comes after the fixture.
 import { saveSetting } from './settings.ts'
-
-// Runs before the imports, because settings.ts reads the kubeconfig as it loads.
-vi.hoisted(() => vi.stubEnv('KUBECONFIG', `${import.meta.dirname}/kubeconfig.yaml`))
 
 const shop = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } }
 const metadata = { name: 'settings', namespace: 'shop' }

@@ -44,6 +44,6 @@ const esm = defineConfig({
 
 // The other entry points need msw, vitest or Playwright, and run where ES modules load.
 export default [
-  esm,
+  { ...esm, copy: [{ from: 'src/hosts/test-kubeconfig.yaml', to: 'dist/hosts' }] },
   commonJsBuild(import.meta.dirname, esm, ['index', 'hosts/http', 'hosts/matchers', 'explore/explore']),
 ]

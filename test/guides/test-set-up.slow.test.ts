@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
+import { kubeconfigFor } from '../../packages/mock-server/src/hosts/kubeconfig.ts'
 import { startListener } from '../../packages/mock-server/test/recording-listener.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
 
@@ -11,7 +12,6 @@ const page = readFileSync(join(ROOT, 'docs/testing/setup.md'), 'utf8')
 const documented = Object.fromEntries(
   Array.from(page.matchAll(/^```mjs\n\/\/ ([\w./-]+).*?\n(.*?)^```$/gms), ([, name, code]) => [name!, code!]),
 )
-const kubeconfig = /^```yaml\n(.*?)^```$/ms.exec(page)![1]!
 
 /** Runs a project whose files each send a DELETE that misses the mock server. Returns the paths that arrived. */
 async function leaksOf(edit: (code: string) => string): Promise<string[]> {
@@ -20,14 +20,11 @@ async function leaksOf(edit: (code: string) => string): Promise<string[]> {
   const folder = mkdtempSync(join(ROOT, 'examples', '.readme-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const remove = (path: string): string => `await fetch('${real.url}${path}', { method: 'DELETE' }).catch(() => {})`
-  // Check the variable instead of connecting, because a client without it would look for another cluster.
-  const globalSetup = `
-    if (!process.env.KUBECONFIG?.endsWith('/test/kubeconfig.yaml')) throw new Error('globalSetup has no test kubeconfig')
-    ${remove('/api/v1/nodes/global')}`
   const files = {
     ...documented,
-    'test/global-setup.js': documented['test/global-setup.js']!.replace(/\/\/ Your.*/, globalSetup),
-    'test/kubeconfig.yaml': kubeconfig.replace('https://cluster.test', real.url),
+    'test/global-setup.js': documented['test/global-setup.js']!.replace(/\/\/ Your.*/, remove('/api/v1/nodes/global')),
+    // The developer's own kubeconfig.
+    'kubeconfig.yaml': kubeconfigFor({ url: real.url, token: 'secret' }),
     // Load the packages' sources with Node, as if they were installed.
     'sources.config.js': `
       import config from './vitest.config.js'
@@ -47,9 +44,12 @@ async function leaksOf(edit: (code: string) => string): Promise<string[]> {
         await server.close()
       })`,
     'kubeconfig.test.js': `
+      import { execFileSync } from 'node:child_process'
       import { connect } from '@freshread/client/node'
       import { test } from '@freshread/mock-server/vitest'
       test('with a kubeconfig', async ({ kube, expect }) => {
+        const child = "import('@freshread/client/node').then(({ listContexts }) => console.log(listContexts()[0].server))"
+        expect(String(execFileSync(process.execPath, ['-e', child]))).toBe('https://cluster.test\\n')
         const client = connect()
         await client.resource('v1', 'namespaces').get('default')
         await client.close()
@@ -58,7 +58,13 @@ async function leaksOf(edit: (code: string) => string): Promise<string[]> {
   }
   mkdirSync(join(folder, 'test'))
   for (const [name, code] of Object.entries(files)) writeFileSync(join(folder, name), edit(code))
-  const env = { HOME: folder, NO_COLOR: '1', PATH: process.env['PATH'], NODE_OPTIONS: '--conditions=@freshread/source' }
+  const env = {
+    HOME: folder,
+    KUBECONFIG: join(folder, 'kubeconfig.yaml'),
+    NO_COLOR: '1',
+    PATH: process.env['PATH'],
+    NODE_OPTIONS: '--conditions=@freshread/source',
+  }
   const vitest = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run', '--config', 'sources.config.js']
   await promisify(execFile)(process.execPath, vitest, { cwd: folder, env })
   return Array.from((await real.received()).matchAll(/^[A-Z]+ (\/\S*)/gm), ([, path]) => path!).toSorted()
@@ -68,10 +74,9 @@ test('no request reaches the cluster with the documented files', { timeout: 120_
   expect(await leaksOf((code) => code)).toEqual([])
 })
 
-test('the listed requests reach the cluster without the guard', { timeout: 120_000 }, async () => {
+test('only files without a set-up reach the cluster without blockRealClusters()', { timeout: 120_000 }, async () => {
   expect(await leaksOf((code) => code.replace('await blockRealClusters()', ''))).toEqual([
     '/api/v1/nodes/global',
     '/api/v1/nodes/plain',
-    '/prod/api/v1/nodes/prefix',
   ])
 })

@@ -9,7 +9,7 @@ import { baseURL, server } from './server.ts'
 
 const plainHttp = axios.create({ baseURL })
 
-/** Closes the session with its test. Otherwise a failed test's retry could reach the next test, or the real address. */
+/** Closes the session with its test. Otherwise a failed test's retry could reach the next test. */
 const startHttp: typeof createHttp = (url, options) => {
   const created = createHttp(url, options)
   onTestFinished(() => created.session.close())

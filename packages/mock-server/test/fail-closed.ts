@@ -257,9 +257,6 @@ const ROWS: readonly Row[] = [
   },
 ]
 
-/** Whether this Node publishes `http2.client.stream.created`. */
-export const reportsHttp2: boolean = /^(?:22\.(?:1[7-9]|[2-9]\d)|24\.[1-9]|2[5-9]|[3-9]\d)/.test(process.versions.node)
-
 interface SetUp {
   /** Starts the set-up for the current test. */
   start(): unknown
@@ -271,7 +268,7 @@ interface SetUp {
 }
 
 export function describeFailClosed(title: string, { start, decides, clients, test = it }: SetUp): void {
-  const rows = ROWS.filter(({ client }) => clients?.includes(client) ?? (client !== 'node:http2' || reportsHttp2))
+  const rows = ROWS.filter(({ client }) => clients?.includes(client) ?? true)
   describe(`with ${title}, no byte reaches the cluster from`, () => {
     for (const row of rows) {
       // fetch has no option for a CA.

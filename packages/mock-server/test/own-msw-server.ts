@@ -1,5 +1,6 @@
 import { once } from 'node:events'
-import { get } from 'node:http'
+// MSW does not replace a named import.
+import nodeHttp from 'node:http'
 import type * as Msw from 'msw'
 import type * as MswNode from 'msw/node'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -46,7 +47,7 @@ export function describeOwnServer({ http, ws, delay }: typeof Msw, { setupServer
     })
 
     it('sends its headers to node:http before any event', async () => {
-      const [response] = await once(get(`${real.maps}?watch=true`), 'response')
+      const [response] = await once(nodeHttp.get(`${real.maps}?watch=true`), 'response')
       expect(response.resume().statusCode).toBe(200)
     })
   })

@@ -14,7 +14,11 @@ export interface Environment {
   readonly files?: readonly string[]
 }
 
-const FIXTURE_SUITE = ['packages/mock-server/src/hosts/vitest.vite.test.ts', 'packages/mock-server/test/stand-in.ts']
+const FIXTURE_SUITE = [
+  'packages/mock-server/src/hosts/vitest.vite.test.ts',
+  'packages/mock-server/test/stand-in.ts',
+  'packages/mock-server/test/stand-in-server.js',
+]
 
 const JEST_ESM = 'node --experimental-vm-modules node_modules/jest/bin/jest.js'
 

@@ -258,7 +258,6 @@ describe('setupKubeServer', () => {
   })
 
   it('closes twice without an error and intercepts nothing afterwards', async () => {
-    expectWarning("after the mock server's close()")
     const real = await outside()
     const server = await start({ onUnhandledRequest: 'error' })
     await server.close()

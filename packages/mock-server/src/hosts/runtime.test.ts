@@ -10,14 +10,18 @@ it.each([
   expect(() => checkRuntime('setupKubeServer', versions)).toThrow(new RegExp(`^setupKubeServer .*${name}.*serve\\(`))
 })
 
-it.each([{ node: '20.20.2' }, { bun: '1.3.4', node: '24.3.0' }])(
-  'advises removing the call of blockRealClusters in %o',
-  (versions) => {
-    const check = () => checkRuntime('blockRealClusters', versions)
-    expect(check).toThrow(/Remove the call.*KUBECONFIG.*session\.close\(\)/)
-    expect(check).not.toThrow('msw 2')
-  },
-)
+it('accepts blockRealClusters on Node 20', () => {
+  expect(() => checkRuntime('blockRealClusters', { node: '20.20.2' })).not.toThrow()
+})
+
+it.each([
+  { deno: '2.6.0', node: '24.2.0' },
+  { bun: '1.3.4', node: '24.3.0' },
+])('advises removing the call of blockRealClusters in %o', (versions) => {
+  const check = () => checkRuntime('blockRealClusters', versions)
+  expect(check).toThrow(/Remove the call.*KUBECONFIG.*session\.close\(\)/)
+  expect(check).not.toThrow('msw 2')
+})
 
 it.each(['22.12.0', '24.0.0'])('accepts Node %s', (node) => {
   checkRuntime('setupKubeServer', { node })

@@ -1,5 +1,9 @@
 /* oxlint-disable vitest/no-standalone-expect -- the linter does not recognise the fixture's `test` */
 // `pnpm check recipes vitest` also runs this file against the tarballs on each supported vitest, so it imports public names.
+import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { serve } from '@freshread/mock-server/http'
 import { setupKubeServer } from '@freshread/mock-server/msw'
@@ -19,6 +23,11 @@ const atImport = await remove()
 afterAll(() => {
   real.close()
   expect(real.received).toEqual([])
+})
+
+it('hands a child process the test kubeconfig, and no in-cluster address', () => {
+  const program = 'console.log(process.env.KUBERNETES_SERVICE_HOST, fs.readFileSync(process.env.KUBECONFIG, "utf8"))'
+  expect(String(execFileSync(process.execPath, ['-e', program]))).toMatch(/^undefined .*'https:\/\/cluster\.test'/s)
 })
 
 describe('outside the body of a test that uses kube', () => {
@@ -326,11 +335,22 @@ describe('kubeOptions', () => {
   })
 })
 
+async function startApplication() {
+  const received: unknown[] = []
+  const server = createServer(({ url }, response) => response.end(String(received.push(url))))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  return { url, received, close: () => server.close().closeAllConnections() }
+}
+
+const application = await startApplication()
+
 describe('a server in this process', () => {
+  afterAll(application.close)
   const paths = ['/healthz', '/readyz/db', '/version', '/api', '/api/v1/users', '/apis/docs', '/openapi/v3']
   const deliveredPaths = async () => {
-    for (const path of paths) await fetch(real.url + path, { method: 'POST', body: 'a' })
-    return real.received.splice(0).map((line) => line.split(' ')[1])
+    for (const path of paths) await fetch(application.url + path, { method: 'POST', body: 'a' })
+    return application.received.splice(0)
   }
   it('receives requests for non-resource paths from a plain vitest test', async () =>
     expect(await deliveredPaths()).toEqual(paths))
@@ -340,11 +360,11 @@ describe('a server in this process', () => {
     expect(await deliveredPaths()).toEqual(paths)
     expect(kube.journal.entries()).toEqual([])
   })
-  test.extend({ kubeOptions: { baseUrl: real.url } })('is mocked if baseUrl names it', async () => {
+  test.extend({ kubeOptions: { baseUrl: application.url } })('is mocked if baseUrl names it', async () => {
     expect(await deliveredPaths()).toEqual([])
   })
   test('is replaced by the mock server for /healthz after it closes', async () => {
-    const app = await startStandIn()
+    const app = await startApplication()
     app.close()
     expect(await (await fetch(`${app.url}/healthz`)).text()).toBe('ok')
   })

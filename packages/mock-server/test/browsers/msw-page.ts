@@ -13,7 +13,6 @@ const ATTACH = '/api/v1/namespaces/default/pods/a/attach'
 const parameters = new URLSearchParams(location.search)
 const via = parameters.get('via')
 const isGuardLate = parameters.get('guard') === 'last'
-const NativeWebSocket = WebSocket
 const warnings: string[] = []
 console.warn = (message) => void warnings.push(String(message))
 const server = createKubeServer()
@@ -26,7 +25,6 @@ const handlers = [
   }),
 ]
 let stop: () => unknown
-let unblock: () => void
 
 const load = (name: string): Promise<unknown> =>
   server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })
@@ -73,7 +71,7 @@ async function axiosWatch(end: (abort: AbortController) => void): Promise<unknow
 
 void runChecks({
   async start() {
-    if (!isGuardLate) unblock = await blockRealClusters()
+    if (!isGuardLate) await blockRealClusters()
     if (via === 'page' || via === 'worker') {
       stop = (await setupKubeBrowser({ via, server, handlers, baseUrl: '/mock', onUnhandledFrame: 'error' })).close
     } else {
@@ -81,7 +79,7 @@ void runChecks({
       await worker.start()
       stop = () => worker.resetHandlers(slow)
     }
-    if (isGuardLate) unblock = await blockRealClusters()
+    if (isGuardLate) await blockRealClusters()
     return true
   },
   mocked: () => outcome(`/mock${MAPS}`),
@@ -127,8 +125,4 @@ void runChecks({
   },
   // A guard that came after the page's own worker depends on kubeHandlers, which are gone by now.
   socketAfterwards: async () => (via === 'setupWorker' && isGuardLate ? undefined : socketOutcome(`/mock${ATTACH}`)),
-  async restored() {
-    unblock()
-    return WebSocket === NativeWebSocket
-  },
 })

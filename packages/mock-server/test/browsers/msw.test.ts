@@ -87,17 +87,40 @@ await describeBrowsers(ENGINES, (tab, engine) => {
       expect(results['warnings']).toEqual({ before: [], after: buffers ? [remedies] : [] })
     })
 
-    // The page leaves its own worker running.
-    it.skipIf(via === 'setupWorker')('restores the WebSocket class', () => {
-      expect(results['restored']).toBe(true)
-    })
-
     it("lets the application's own sockets pass", () => {
       expect(received).toEqual(expect.arrayContaining(['/hmr', '/api/v1/events']))
     })
 
     it('sends nothing to the real cluster', () => {
       expect(received.filter((url) => url.includes('/api/') && url !== '/api/v1/events')).toEqual([])
+    })
+  })
+
+  describe.each([
+    ['msw', 'setupWorker'],
+    ['msw-v2', 'setupWorker'],
+    ['msw-v2.7', 'setupWorker'],
+    ['msw', 'worker'],
+    ['msw', 'page'],
+  ])('after %s has stopped, via %s', (msw, via) => {
+    let results: Visit['results']
+    let received: Visit['received']
+
+    beforeAll(async () => {
+      ;({ results, received } = await visit(tab(), 'stopped-page.ts', msw, `via=${via}`))
+    }, 120_000)
+
+    it.each(['fetch', 'xhr', 'session', 'socket', 'stoppedAgain'])('the check %s fails with Blocked', (check) => {
+      expect(JSON.stringify(results[check])).toMatch(/Blocked \w+ \S+mock\S+: MSW has stopped/)
+    })
+
+    it.each(['running', 'restarted'])('the mock server responds while it is %s', (check) => {
+      expect(results[check]).toBe(404)
+    })
+
+    it('sends only the requests that are not for the stopped mock server', () => {
+      const names = received.filter((url) => url.includes('/api/')).map((url) => url.split('/').at(-1))
+      expect(names).toEqual(['before-start', 'other-address', 'orders', 'bypassed'])
     })
   })
 
@@ -145,19 +168,18 @@ await describeBrowsers(ENGINES, (tab, engine) => {
       'watches under the guard',
       'watches under the policy',
       'a link that connects, with the guard last',
+      'a link that connects, in an earlier worker',
       'a subclass of the native class',
     ])('blocks %s', async (scenario) => {
       expect(await run(scenario)).toEqual({ result: true, warnings: [], reachesCluster: false })
     })
 
-    it.each([
-      "the page's own proxy",
-      'an earlier worker',
-      'a link that connects, in an earlier worker',
-      'the policy of a second set-up',
-    ])('warns of a socket that it cannot block: %s', async (scenario) => {
-      expect(await run(scenario)).toMatchObject({ warnings: [expect.stringContaining('/exec is not guarded')] })
-    })
+    it.each(["the page's own proxy", 'an earlier worker', 'the policy of a second set-up'])(
+      'warns of a socket that it cannot block: %s',
+      async (scenario) => {
+        expect(await run(scenario)).toMatchObject({ warnings: [expect.stringContaining('/exec is not guarded')] })
+      },
+    )
 
     it('allows a blocked socket after the fix that the error message suggests', async () => {
       expect(await run('the remedy that the error names')).toMatchObject({ warnings: [], reachesCluster: true })

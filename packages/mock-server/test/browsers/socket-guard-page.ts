@@ -30,6 +30,14 @@ function connect(path = EXEC): Promise<string> {
 
 const forwardingLink = () => ws.link(/exec/).addEventListener('connection', ({ server }) => server.connect())
 
+/** MSW logs the error that the link's connect() throws. */
+async function isLinkBlocked(): Promise<boolean> {
+  const errors: unknown[] = []
+  console.error = (error) => void errors.push(error)
+  await connect()
+  return String(errors).includes('Blocked')
+}
+
 async function startWorker(...handlers: Parameters<typeof setupWorker>) {
   const worker = setupWorker(...handlers)
   await worker.start({ quiet: true, onUnhandledFrame: 'bypass' })
@@ -48,11 +56,7 @@ const scenarios: Record<string, () => Promise<unknown>> = {
   async 'a link that connects, with the guard last'() {
     await setupKubeBrowser({ baseUrl, handlers: [forwardingLink()] })
     await blockRealClusters()
-    // MSW logs the error that the link's connect() throws.
-    const errors: unknown[] = []
-    console.error = (error) => void errors.push(error)
-    await connect()
-    return String(errors).includes('Blocked')
+    return isLinkBlocked()
   },
   async 'a subclass of the native class'() {
     globalThis.WebSocket = class extends NativeWebSocket {}
@@ -73,7 +77,7 @@ const scenarios: Record<string, () => Promise<unknown>> = {
   async 'a link that connects, in an earlier worker'() {
     await startWorker(forwardingLink(), ...kubeHandlers(createKubeServer(), { baseUrl }))
     await blockRealClusters()
-    return connect()
+    return isLinkBlocked()
   },
   async 'the policy of a second set-up'() {
     const first = await setupKubeBrowser({ baseUrl: '/first' })

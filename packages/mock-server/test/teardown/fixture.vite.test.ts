@@ -1,19 +1,16 @@
 // The fixture's guard keeps a late request from the network, but the next test's server would receive it.
-import { createServer } from 'node:http'
 import { afterAll, afterEach, describe } from 'vitest'
-import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 import { test as base } from '../../src/hosts/vitest.ts'
+import { startStandIn } from '../stand-in.ts'
 import { CLIENTS, ENDINGS, Program, SERVER_OPTIONS, expectIdle } from './unfinished-tests.ts'
 
 const test = base.extend({ kubeOptions: SERVER_OPTIONS })
-const received: unknown[] = []
-const real = createServer(({ url }, response) => response.end(String(received.push(url))))
-const url = `http://127.0.0.1:${await listenOnLoopback(real)}`
-afterAll(() => void real.close())
+const real = await startStandIn()
+afterAll(() => real.close())
 
 describe.each(Object.entries(CLIENTS))('the fixture and %s', (_, connect) => {
   describe.each(Object.entries(ENDINGS))('with %s', (_ending, end) => {
-    const program = new Program(connect, url)
+    const program = new Program(connect, real.url)
     afterEach(() => program.session.close())
 
     test('a test ends too early', async ({ kube, expect }) => {
@@ -24,7 +21,7 @@ describe.each(Object.entries(CLIENTS))('the fixture and %s', (_, connect) => {
     test('the next test receives nothing from it', async ({ kube, expect }) => {
       await expectIdle(program)
       expect(kube).not.toHaveReceivedRequest({ resource: 'configmaps' })
-      expect(received).toEqual([])
+      expect(real.received).toEqual([])
     })
   })
 })

@@ -14,7 +14,7 @@ async function behindHandlers(): Promise<SetUp> {
     await server.close()
     return () => real.received()
   }
-  return { server, url: real.url, close }
+  return { server, url: real.url, close, isGuarded: true }
 }
 
 async function intercepted(): Promise<SetUp> {
@@ -24,7 +24,7 @@ async function intercepted(): Promise<SetUp> {
     await server.close()
     return () => real.received()
   }
-  return { server, url: real.url, close }
+  return { server, url: real.url, close, isGuarded: true }
 }
 
 describeTeardown('kubeHandlers(), msw 3', behindHandlers, Object.keys(CLIENTS))

@@ -21,7 +21,7 @@ async function behindMsw2(): Promise<SetUp> {
     await server.close()
     return () => real.received()
   }
-  return { server, url: real.url, close }
+  return { server, url: real.url, close, isGuarded: true }
 }
 
 /** The next test's server takes over the port. */

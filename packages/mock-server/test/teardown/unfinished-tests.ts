@@ -1,5 +1,6 @@
 // Tests that end while a call is still waiting, and the check that their teardown leaves nothing behind. The session has a
 // fake clock, so that the minutes after the teardown pass at once.
+import { inspect } from 'node:util'
 import { KubeClient } from '@freshread/client'
 import { FreshReadSession, attachFreshRead } from '@freshread/client/axios'
 import { create } from 'axios'
@@ -43,7 +44,7 @@ export class Program {
   /** Starts a call, and resolves at the session's next `event`. */
   startUntil(event: 'wait' | 'try', method: string, path: string): Promise<unknown> {
     const reached = new Promise((resolve) => this.session.once(event, resolve))
-    this.calls.push(this.send(method, path).catch(() => {}))
+    this.calls.push(this.send(method, path).catch((error: unknown) => error))
     return reached
   }
 }
@@ -86,6 +87,7 @@ export interface SetUp {
   readonly server: KubeServer
   readonly url: string
   readonly fetch?: KubeServer['fetch']
+  readonly isGuarded?: true
   /** Closes the mock. Resolves to a function that returns the requests that have arrived at its address since. */
   close(): Promise<() => Promise<string>>
 }
@@ -104,19 +106,20 @@ export function describeTeardown(name: string, setUp: () => Promise<SetUp>, clie
       expect(await received()).toBe('')
     })
 
-    it('without session.close(), a retry outlives the test', async () => {
-      const { server, url, fetch, close } = await setUp()
+    it('without session.close(), a retry outlives the test, and only MSW has a guard against it', async () => {
+      const { server, url, fetch, close, isGuarded } = await setUp()
       const program = new Program(CLIENTS[client], url, fetch)
       onTestFinished(() => program.session.close())
-      // `setupKubeServer()` warns of such a request.
-      const warn = vi.spyOn(console, 'warn').mockReturnValue()
-      onTestFinished(() => warn.mockRestore())
       await ENDINGS['a 429']!(program, server)
 
       const received = await close()
 
       await program.clock.step(5000)
-      await expect.poll(received).toContain('DELETE')
+      if (isGuarded) {
+        const [error] = await Promise.all(program.calls)
+        expect(inspect(error)).toContain('Blocked DELETE')
+        expect(await received()).toBe('')
+      } else await expect.poll(received).toContain('DELETE')
     })
   })
 }

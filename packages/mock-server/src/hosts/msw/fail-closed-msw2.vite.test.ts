@@ -17,10 +17,15 @@ function listen(): void {
 
 describeFailClosed('kubeHandlers() and msw 2', { start: listen, decides: 'msw 2', clients: ['fetch', 'node:http'] })
 
-describe.skipIf(process.versions.node.startsWith('20.'))('after blockRealClusters()', () => {
+describe('after blockRealClusters()', () => {
   const start = async (): Promise<void> => {
     onTestFinished(await blockRealClusters())
     listen()
   }
-  describeFailClosed('kubeHandlers() and msw 2', { start, decides: 'msw 2' })
+  describeFailClosed('kubeHandlers() and msw 2', {
+    start,
+    decides: 'msw 2',
+    // On Node 20, nothing intercepts the handwritten requests of a socket, and undici 8 does not load.
+    ...(process.versions.node.startsWith('20.') && { clients: ['fetch', 'node:http', 'node:http2'] }),
+  })
 })

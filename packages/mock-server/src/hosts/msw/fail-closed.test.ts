@@ -1,11 +1,13 @@
 import { once } from 'node:events'
 import http from 'node:http'
+import { createServer } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import { bypass, http as mock, HttpResponse, passthrough } from 'msw'
 import { setupServer } from 'msw/node'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { allowWarning, expectWarning } from '../../../../../test/setup/warnings.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 import {
   BODY,
   connectHttp2,
@@ -14,7 +16,6 @@ import {
   MAP,
   MAPS,
   oneConnection,
-  reportsHttp2,
   send,
   sendHttp2,
   STRAY_BYTES,
@@ -68,7 +69,7 @@ describeFailClosed('blockRealClusters() and kubeHandlers()', {
 describeFailClosed('blockRealClusters() beside kubeHandlers()', {
   start: startHandlers,
   decides: 'guard',
-  clients: ['undici', 'socket', ...(reportsHttp2 ? ['node:http2' as const] : [])],
+  clients: ['undici', 'socket', 'node:http2'],
 })
 
 describe('bytes after a complete request', () => {
@@ -221,9 +222,11 @@ describe('a malformed request still reaches the network', () => {
   })
 
   it("for the test's own server, at a path that the mock server also has", async () => {
-    const real = await startListener('http')
+    const own = createServer((socket) => socket.once('data', () => socket.end('HTTP/1.1 200 OK\r\n\r\nown')))
+    const port = await listenOnLoopback(own)
+    onTestFinished(() => void own.close())
     await startMock()
-    expect(await patch(`${real.url}/api/v1/orders`)).toBe('real')
+    expect(await patch(`http://127.0.0.1:${port}/api/v1/orders`)).toBe('own')
   })
 
   it('with bypass()', async () => {
@@ -233,8 +236,9 @@ describe('a malformed request still reaches the network', () => {
     expect(await patch(bypass(real.url + MAP))).toBe('real')
   })
 
-  it('after a handler has passed it through', async () => {
+  it('after a handler has passed it through to an allowed cluster', async () => {
     const real = await startListener('http')
+    allow(real.url)
     await startMock({ handlers: [mock.delete(real.url + MAP, passthrough)] })
     expect(await send(real.url + MAP, { method: 'DELETE' }, BODY)).toBe(200)
     expect(await real.received()).toContain(BODY)
@@ -292,14 +296,14 @@ describe('the error of a blocked request omits the query', () => {
     await expect(write(real.connect(), head('patch', target))).rejects.toThrow(blockedWithoutQuery)
   })
 
-  it.runIf(reportsHttp2)('for node:http2', async () => {
+  it('for node:http2', async () => {
     const real = await startListener('h2')
     await startGuard()
     await expect(sendHttp2(connectHttp2(real.url), { ':path': target })).rejects.toThrow(blockedWithoutQuery)
   })
 })
 
-describe.runIf(reportsHttp2)('node:http2', () => {
+describe('node:http2', () => {
   it('is blocked on a session that connected before the set-up', async () => {
     const real = await startListener('h2')
     const session = connectHttp2(real.url)
@@ -309,7 +313,6 @@ describe.runIf(reportsHttp2)('node:http2', () => {
     expect(await real.received()).not.toContain(MAP)
   })
 
-  // Node 22.17 and 24.1 report these arguments as they are, without their own defaults.
   describe.each(['connecting', 'connected'])('on a session that is %s', (state) => {
     async function start() {
       const real = await startListener('h2')

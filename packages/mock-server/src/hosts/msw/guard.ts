@@ -31,7 +31,7 @@ export function guardRoute(router: RequestRouter, alsoBlocks: (url: URL) => bool
       if (!matches(new URL(url))) return
       const reason = router.hasServer ? OTHER_ADDRESS : NO_SERVER
       beforePassthrough(event, async () => {
-        if (bypassedRequests.has(event.request) || (await router.isMockedLater?.(url))) return
+        if (bypassedRequests.has(event.request) || (await router.isForTestServer(event.request))) return
         throw new BlockedError(
           `Blocked ${method} ${withoutQuery(url)}: ${reason} To use that server on purpose, set the environment variable ` +
             `FRESHREAD_ALLOW_CLUSTERS=${new URL(url).origin}, or wrap the request in msw's bypass().`,

@@ -96,6 +96,18 @@ export function applicationPrefix(path: string): string | undefined {
   return APPLICATION_PREFIX.exec(path)?.[0]
 }
 
+const RESOURCE_PATHS = new RegExp(`(?=${RESOURCE_PATH.source})`, 'g')
+
+/**
+ * Returns the path of a Kubernetes resource without a gateway's prefix, or undefined if `path` has none. Unlike
+ * {@link isClusterPath}, it rejects paths that Kubernetes cannot serve, such as `/apis/registry/v2`.
+ */
+export function resourcePathOf(path: string): string | undefined {
+  if (!RESOURCE_PATH.test(path)) return undefined
+  const candidates = Array.from(path.matchAll(RESOURCE_PATHS), ({ index }) => path.slice(index))
+  return candidates.find((candidate) => applicationPrefix(candidate) === undefined)
+}
+
 function matchAnyHost({ pathname }: URL): string | undefined {
   const path = pathname.replace(RANCHER_PREFIX, '')
   return KUBERNETES.test(path) ? path : undefined
@@ -147,6 +159,12 @@ function parseBaseUrl(address: unknown): URL {
   throw new TypeError(
     `option baseUrl ${address} is relative, but there is no page URL. Use an absolute URL or a RegExp.`,
   )
+}
+
+/** Returns the absolute URL of a `baseUrl` string, without a final slash. */
+export function prefixOf(address: string): string {
+  const { origin, pathname } = parseBaseUrl(address)
+  return origin + pathname.replace(/\/+$/, '')
 }
 
 /**

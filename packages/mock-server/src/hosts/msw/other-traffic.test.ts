@@ -11,7 +11,7 @@ import { execInPod, KubeClient } from '@freshread/client'
 import { setupServer } from 'msw/node'
 import { Agent, request } from 'undici'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { WebSocket as WsWebSocket, WebSocketServer } from 'ws'
+import { WebSocket as WsWebSocket } from 'ws'
 import { startStandIn } from '../../../test/stand-in.ts'
 import { blockRealClusters, setupKubeServer } from '../msw.ts'
 import { makeCertificate } from '../node/certificate.ts'
@@ -185,13 +185,8 @@ it('blockRealClusters() blocks a request on an already connected socket', async 
 
 describe.each(['before', 'after'])('beside a setupServer() that starts %s the guard', (order) => {
   it.each(['global', 'ws'])('an exec with the %s WebSocket is blocked, unlike other sockets', async (kind) => {
-    const server = http.createServer()
-    const received: unknown[] = []
-    new WebSocketServer({ server }).on('connection', (socket, { url }) => {
-      received.push(url)
-      socket.close(1000)
-    })
-    const port = await listen(server)
+    const real = await startStandIn()
+    onTestFinished(() => real.close())
     const msw = setupServer()
     if (order === 'after') onTestFinished(await blockRealClusters())
     msw.listen({ onUnhandledFrame: 'bypass' })
@@ -200,15 +195,17 @@ describe.each(['before', 'after'])('beside a setupServer() that starts %s the gu
     const webSocket = (url: string) => new (kind === 'ws' ? WsWebSocket : WebSocket)(url) as WebSocket
     // Without the wait for the server, the handshake is the exec's first request.
     const client = new KubeClient({
-      baseURL: `http://${host}:${port}`,
+      baseURL: real.url,
       namespace: 'default',
       webSocket,
       waitForServerMs: 0,
     })
     const pods = client.resource('v1', 'pods')
     await expect(execInPod(pods, 'a', ['true'])).rejects.toThrow(/WebSocket|Blocked|fetch failed|closed/)
-    await once(webSocket(`ws://${host}:${port}/chat`), 'close')
-    expect(received).toEqual(['/chat'])
+    // The stand-in refuses the upgrade.
+    const chat = webSocket(`${real.url.replace('http', 'ws')}/chat`)
+    await new Promise((resolve) => chat.addEventListener('error', resolve))
+    expect(real.received).toEqual(['GET /chat'])
   })
 })
 

@@ -3,6 +3,7 @@ import { WebSocketInterceptor } from '@mswjs/interceptors/WebSocket'
 import { XMLHttpRequestInterceptor } from '@mswjs/interceptors/XMLHttpRequest'
 import { patchedRequests } from './buffered-streams.ts'
 import { interceptWith, withSocketWrapper, type Intercept } from './interception.ts'
+import { suspendPageGuard } from './page-guard.ts'
 import { RequestRouter, type Route } from './router.ts'
 import { isWebSocketIntercepted } from './socket-guard.ts'
 import { inPage } from './unhandled.ts'
@@ -12,7 +13,9 @@ import { fixXhrStream } from './xhr-streams.ts'
 let unpatchedFetch: typeof fetch
 
 /** The router for this page. It intercepts fetch and XMLHttpRequest. */
-export const pageRouter: RequestRouter = new RequestRouter(patchGlobals, (url) => isSafeInWorker(url, unpatchedFetch))
+export const pageRouter: RequestRouter = new RequestRouter(patchGlobals, ({ url }) =>
+  isSafeInWorker(url, unpatchedFetch),
+)
 
 function patchGlobals(router: RequestRouter): () => void {
   unpatchedFetch = globalThis.fetch
@@ -43,6 +46,15 @@ export async function interceptPage(rank?: Route['rank']): Promise<Intercept> {
   // the mock server only through kubeHandlers().
   const interceptors = isWebSocketIntercepted() ? [] : [new WebSocketInterceptor()]
   const intercept = await interceptWith('setupKubeBrowser', { router: pageRouter, rank, interceptors })
-  const interceptInPage: Intercept = (target) => intercept({ ...target, unhandled: inPage(target.unhandled) })
+  const interceptInPage: Intercept = async (target) => {
+    const interception = await intercept({ ...target, unhandled: inPage(target.unhandled) })
+    const resumeGuard = suspendPageGuard()
+    const stop = (): void | Promise<void> => {
+      const stopping = interception.stop()
+      resumeGuard()
+      return stopping
+    }
+    return { ...interception, stop }
+  }
   return withSocketWrapper(interceptInPage, interceptors.length > 0)
 }

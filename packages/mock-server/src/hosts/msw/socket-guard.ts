@@ -10,6 +10,7 @@ import type { WebSocketHandler } from 'msw'
 import { printError, printWarning } from '../../lib/terminal.ts'
 import { ABNORMAL_CLOSURE, toHttpUrl } from '../websocket.ts'
 import { isAllowedCluster } from './allowed-clusters.ts'
+import { BlockedError } from './blocked-error.ts'
 import { isClusterSocket } from './match.ts'
 import { withoutQuery } from '../without-query.ts'
 
@@ -44,10 +45,24 @@ const seenSockets = new WeakSet<WebSocket>()
  */
 let isChecked = false
 let hasWarned = false
+/** The check of page-guard.ts, which throws for a socket that must not open. */
+let checkSocket: ((url: URL) => void) | undefined
 
 /** Blocks Kubernetes sockets that no handler serves. Returns an idempotent function that stops the blocking. */
 export function guardSockets(): () => void {
   return useWrapper('block')
+}
+
+/** Calls `check` for each socket that reaches the wrapper, which then stays for the life of the page. */
+export function addSocketCheck(check: (url: URL) => void): void {
+  if (checkSocket === undefined) users.add({ need: 'wait' })
+  checkSocket = check
+  updateWebSocketClass()
+}
+
+/** Whether the global WebSocket class is the wrapper of the native class, with nothing above or below it. */
+export function isWrapperOutermost(): boolean {
+  return originals.has(globalThis.WebSocket) && !isWebSocketIntercepted()
 }
 
 /** Whether an MSW set-up has replaced the global WebSocket class. MSW's replacement is recognized by being a Proxy. */
@@ -102,6 +117,7 @@ function wrap(original: typeof WebSocket): typeof WebSocket {
       const base = globalThis.document?.baseURI ?? globalThis.location?.href
       // An invalid URL is passed on to the native class, which throws the usual error.
       const url = URL.canParse(args[0], base) ? new URL(args[0], base) : undefined
+      if (url !== undefined) checkSocket?.(url)
       if (url === undefined || isChecked || !isGuarded(url)) return create()
       if (isNeeded('block') && !isProxy(target)) throw blockedError(url)
       const socket = create()
@@ -178,7 +194,7 @@ function isGuarded(url: URL): boolean {
 }
 
 function blockedError(url: URL): Error {
-  return new TypeError(
+  return new BlockedError(
     `Blocked WebSocket ${withoutQuery(url)}: no mock server serves this address, so it could reach a real cluster. ` +
       "Start the mock server first, and set baseUrl to the cluster's URL, including any path prefix. " +
       'To use that server on purpose, first call the function that blockRealClusters() returned. ' +

@@ -10,7 +10,6 @@ import { setupServer } from 'msw/node'
 import { Agent, fetch as undiciFetch } from 'undici'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as WsWebSocket } from 'ws'
-import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { startStandIn } from '../../../test/stand-in.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
 import { serve } from '../http.ts'
@@ -69,9 +68,8 @@ const start = (name: string, options?: KubeServerOptions) => (hosts as Record<st
 
 describe('connections opened before setupKubeServer()', () => {
   it.each(['fetch', 'undici'])(
-    'do not let %s bypass the mock server, and requests reach the network again after close()',
+    'do not let %s bypass the mock server, and only other requests reach the network after close()',
     async (client) => {
-      expectWarning("after the mock server's close()")
       const dispatcher = new Agent()
       const send = async (url: string, init = {}) =>
         (await (client === 'fetch' ? fetch(url, init) : undiciFetch(url, { ...init, dispatcher }))).text()
@@ -81,7 +79,8 @@ describe('connections opened before setupKubeServer()', () => {
       expect(real.received).toHaveLength(2)
       expect(await send(real.url)).toBe('stand-in')
       await kube.close()
-      expect(await send(real.maps)).toBe('stand-in')
+      await expect(send(real.maps)).rejects.toMatchObject({ cause: { code: 'ERR_REQUEST_BLOCKED' } })
+      expect(await send(real.url)).toBe('stand-in')
     },
   )
 

@@ -11,6 +11,12 @@ export interface RequestHead {
 const LINE_END = / HTTP\/\d(?:\.\d)? *\r?\n/gi
 const METHOD_AND_TARGET = /(?<![\w!#$%&'*+.^`|~-])([\w!#$%&'*+.^`|~-]+) +((?:\/|https?:).*)/i
 const MAX_HEAD_LENGTH = 16_384
+const HEADERS: Readonly<Record<'accept' | 'content-length' | 'host' | 'transfer-encoding', RegExp>> = {
+  accept: /^accept:(.*)/im,
+  'content-length': /^content-length:(.*)/im,
+  host: /^host:(.*)/im,
+  'transfer-encoding': /^transfer-encoding:(.*)/im,
+}
 
 /** Finds request lines in the writes of one connection. Unlike a parser, it accepts the lines that are malformed. */
 export class RequestHeads {
@@ -31,8 +37,8 @@ export class RequestHeads {
   }
 }
 
-export function headerOf({ headers }: RequestHead, name: 'accept' | 'host'): string {
-  return new RegExp(`^${name}:(.*)`, 'im').exec(headers)?.[1]?.trim() ?? ''
+export function headerOf({ headers }: Pick<RequestHead, 'headers'>, name: keyof typeof HEADERS): string {
+  return HEADERS[name].exec(headers)?.[1]?.trim() ?? ''
 }
 
 function headsIn(text: string): RequestHead[] {

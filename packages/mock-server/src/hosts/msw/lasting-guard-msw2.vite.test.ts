@@ -1,0 +1,8 @@
+// This file must run on Node 20 too.
+import { setupServer } from 'msw-v2/node'
+import { vi } from 'vitest'
+import { itKeepsTheGuardsRules } from '../../../test/lasting-guard.ts'
+
+vi.mock('msw', () => import('msw-v2'))
+
+itKeepsTheGuardsRules(setupServer)
