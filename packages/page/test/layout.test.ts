@@ -17,7 +17,7 @@ describe.skipIf(!hasBrowser).each([1280, 390])('at a width of %i px', (width) =>
     const served = await startWithStaleDeployments(workloads)
     const { server } = served
     server.control.lag(50, { resource: 'secrets' })
-    server.control.failNext({ status: 504, match: { verb: 'list', resource: 'deployments' } })
+    server.control.failNext({ status: 429, match: { verb: 'list', resource: 'deployments' } })
     await fetchAsAdmin(server, `${DEPLOYMENTS}?labelSelector=app%3D${LONG_NAME}&resourceVersion=0`)
     await fetchAsAdmin(server, `${DEPLOYMENTS}/${LONG_NAME}?resourceVersion=0`)
     return served
@@ -31,7 +31,7 @@ describe.skipIf(!hasBrowser).each([1280, 390])('at a width of %i px', (width) =>
   it.each([
     ['Workloads', 'ImagePull'],
     ['Caches', 'validatingadmissionpolicybindings'],
-    ['Journal', '504 timeout'],
+    ['Journal', '429 rejected'],
     ['Objects', LONG_NAME],
     ['Lab', 'console.log'],
     ['Faults', 'Clear faults'],
