@@ -8,4 +8,10 @@ export const STEPS: readonly UpgradeStep[] = [
     find: /\.apply\((manifest\([^)]+\))\)/g,
     replace: ".apply($1, { fieldManager: 'freshread' })",
   },
+  {
+    says: 'For the same output, pass `createNamespace: true`',
+    files: ['docs/client/webhooks.md', 'examples/upgrades/upgrades.test.ts', 'examples/upgrades-command.test.ts'],
+    find: /(name: '(?:policies|volumes)', namespace: 'ops',) (image:)/g,
+    replace: '$1 createNamespace: true, $2',
+  },
 ]
