@@ -4,13 +4,11 @@ import { get } from 'node:https'
 import { get as getHttp } from 'node:http'
 import { execInPod, followLogs, Informer, KubeCache, KubeClient, waitFor } from '@freshread/client'
 import { attachFreshRead, FreshReadSession } from '@freshread/client/axios'
-import { makeApi } from '@freshread/client/client-node'
 import { connect } from '@freshread/client/node'
 import { freshReadInterceptor } from '@freshread/client/undici'
 import { create } from 'axios'
 import { expect, it, onTestFinished } from 'vitest'
 import { WebSocket as NodeWebSocket } from 'ws'
-import { clientNodeVersions } from '../../client/test/support/client-node-versions.ts'
 import { kubeconfigFor } from '../src/hosts/kubeconfig.ts'
 import { MAP } from './fail-closed.ts'
 import { ca, startListener } from './recording-listener.ts'
@@ -19,6 +17,8 @@ type Protocol = Parameters<typeof startListener>[0]
 type Send = (url: string, session: FreshReadSession) => Promise<unknown>
 type Row = readonly [name: string, protocol: Protocol, send: Send]
 
+/** Node 20 has no global WebSocket, and cannot load undici 8, which client-node 2 imports. */
+const IS_NODE_20 = process.versions.node.startsWith('20.')
 const namespace = 'default'
 const kubeconfig = (url: string): string =>
   kubeconfigFor({ url, token: 'secret', ...(url.startsWith('https') && { ca }) })
@@ -76,6 +76,10 @@ function sessionRows(method: 'GET' | 'DELETE'): Row[] {
   ]
 }
 
+const { clientNodeVersions } = IS_NODE_20
+  ? { clientNodeVersions: [] }
+  : await import('../../client/test/support/client-node-versions.ts')
+
 const clientNodeRows = clientNodeVersions.flatMap(([version, { KubeConfig, CoreV1Api, Exec, Watch }]): Row[] => {
   const load = (url: string) => {
     const config = new KubeConfig()
@@ -101,7 +105,10 @@ const clientNodeRows = clientNodeVersions.flatMap(([version, { KubeConfig, CoreV
     [
       `a session with client-node ${version}`,
       'https',
-      (url, session) => makeApi(load(url), CoreV1Api, session).readNamespacedPod(pod),
+      async (url, session) => {
+        const { makeApi } = await import('@freshread/client/client-node')
+        return makeApi(load(url), CoreV1Api, session).readNamespacedPod(pod)
+      },
     ],
   ]
 })
@@ -130,9 +137,7 @@ export function messagesOf(error: unknown): string {
 
 /** @param guard runs the set-up for a cluster's URL, and leaves it in a state that must block every request */
 export function itBlocksEveryClient(guard: (url: string) => unknown): void {
-  // Node 20 has no global WebSocket, and cannot load undici 8.
-  const isSupported = ([name]: Row): boolean =>
-    typeof WebSocket === 'function' || !/undici|exec of KubeClient|WebSocket/.test(name)
+  const isSupported = ([name]: Row): boolean => !IS_NODE_20 || !/undici|exec of KubeClient|WebSocket/.test(name)
   it.each(ROWS.filter(isSupported))('%s (%s) fails at once with Blocked', async (_, protocol, send) => {
     const real = await startListener(protocol)
     await guard(real.url)

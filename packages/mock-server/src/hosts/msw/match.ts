@@ -96,16 +96,16 @@ export function applicationPrefix(path: string): string | undefined {
   return APPLICATION_PREFIX.exec(path)?.[0]
 }
 
-const RESOURCE_PATHS = new RegExp(`(?=${RESOURCE_PATH.source})`, 'g')
-
 /**
  * Returns the path of a Kubernetes resource without a gateway's prefix, or undefined if `path` has none. Unlike
  * {@link isClusterPath}, it rejects paths that Kubernetes cannot serve, such as `/apis/registry/v2`.
  */
 export function resourcePathOf(path: string): string | undefined {
-  if (!RESOURCE_PATH.test(path)) return undefined
-  const candidates = Array.from(path.matchAll(RESOURCE_PATHS), ({ index }) => path.slice(index))
-  return candidates.find((candidate) => applicationPrefix(candidate) === undefined)
+  for (let rest = path, start; (start = rest.search(RESOURCE_PATH)) >= 0; rest = rest.slice(1)) {
+    rest = rest.slice(start)
+    if (applicationPrefix(rest) === undefined) return rest
+  }
+  return undefined
 }
 
 function matchAnyHost({ pathname }: URL): string | undefined {

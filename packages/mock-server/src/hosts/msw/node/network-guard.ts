@@ -148,7 +148,7 @@ function urlsOf({ target, host, socket, origin }: Outgoing): URL[] {
   )
   const path = target.replace(/^https?:\/\/[^/]*/i, '')
   const named = path === target ? host && `${scheme}://${host}` : target.slice(0, -path.length)
-  return [named, origin, ...peers].flatMap((base) => (base && URL.parse(base + path)) || [])
+  return [...new Set([named, origin, ...peers])].flatMap((base) => (base && URL.parse(base + path)) || [])
 }
 
 function takePermit({ permits }: SharedGuard, method: string, urls: readonly URL[]): boolean {
