@@ -155,6 +155,7 @@ export const groups: Readonly<Record<string, Group>> = {
         'The mock server with many objects',
         benchmark('mock-server/growth.ts --objects 1000,100000 --watchers 1000'),
       ),
+      'mock-guard': afterBuild('The guard, against unguarded sockets', 'node benchmarks/mock-server/guard.ts'),
       'mock-fixture': afterBuild('The vitest fixture, against plain MSW', 'node benchmarks/mock-server/fixture.ts'),
       'mock-cluster': afterBuild('The simulated cluster, against webernetes', 'node benchmarks/cluster/main.ts'),
     },
