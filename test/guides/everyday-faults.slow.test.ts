@@ -158,7 +158,8 @@ describe('Stop a workload', () => {
     await deployments.status.patch('web', { status: { observedGeneration: 2 } })
     const addPod = (name: string) => pods.create({ metadata: { name, labels }, spec })
     await addPod('web-1')
-    const waitsFor = (name: string) => expect.poll(() => cluster.server.journal.reads({ resource: 'pods', name })).not.toEqual([])
+    const waitsFor = (name: string) =>
+      expect.poll(() => cluster.server.journal.reads({ resource: 'pods', name })).not.toEqual([])
     return { ...cluster, pods, addPod, waitsFor }
   }
 
