@@ -147,6 +147,10 @@ await describeBrowsers(ENGINES, (tab, engine) => {
       expect(results['error']).toHaveProperty(check, expected)
     })
 
+    it('fails a blocked XMLHttpRequest with Blocked, which a session does not retry', () => {
+      expect(results['xhr']).toEqual({ error: expect.stringContaining('Blocked GET'), sent: 1 })
+    })
+
     it("passes under 'error' if it is the application's socket", () => {
       expect(received).toContain('/hmr')
     })

@@ -1,4 +1,6 @@
 // Runs in a page. The page's own server plays the real cluster, and serves the application's files.
+import { KubeClient } from '@freshread/client'
+import axios from 'axios'
 import { runChecks } from '../../../../test/support/browser/run-checks.ts'
 import { blockRealClusters, setupKubeBrowser, type SetupKubeBrowserOptions } from '../../src/hosts/browser.ts'
 
@@ -40,6 +42,14 @@ void runChecks({
         deleteObject: await outcome(`${NAMESPACE}/configmaps/a.json`, 'DELETE'),
       }
     }),
+  async xhr() {
+    const undo = await blockRealClusters()
+    const kube = new KubeClient({ baseURL: location.origin, axios: axios.create() })
+    const pods = kube.resource('v1', 'pods', { namespace: 'default' })
+    const error = await pods.get('a', { timeoutMs: 20_000 }).catch(String)
+    undo()
+    return { error, sent: kube.session.stats().sent }
+  },
   async bypass() {
     await blockRealClusters()
     const onUnhandledRequest = ({ url }: Request) => (url.includes('bypassed') ? 'bypass' : undefined)

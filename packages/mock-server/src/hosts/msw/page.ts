@@ -8,6 +8,7 @@ import { RequestRouter, type Route } from './router.ts'
 import { isWebSocketIntercepted } from './socket-guard.ts'
 import { inPage } from './unhandled.ts'
 import { isSafeInWorker } from './worker-probe.ts'
+import { explainBlockedXhr } from './xhr-errors.ts'
 import { fixXhrStream } from './xhr-streams.ts'
 
 let unpatchedFetch: typeof fetch
@@ -26,7 +27,10 @@ function patchGlobals(router: RequestRouter): () => void {
   try {
     for (const interceptor of interceptors) {
       interceptor.apply()
-      if (interceptor instanceof XMLHttpRequestInterceptor) interceptor.on('request', fixXhrStream)
+      if (interceptor instanceof XMLHttpRequestInterceptor) {
+        interceptor.on('request', fixXhrStream)
+        interceptor.on('request', explainBlockedXhr)
+      }
       interceptor.on('request', (event) => {
         patchedRequests.add(event.request)
         return router.dispatch(event)
