@@ -58,6 +58,17 @@ it.each([{ requeue: true }, { requeueAfter: 5 }, { RequeueAfter: '5s' }, { reque
   },
 )
 
+it("quotes a transform's error when whenIdle() times out", async () => {
+  await run(secrets.create({ metadata: { name: 'a' } }))
+  const transform = (): never => {
+    throw new Error('no such key')
+  }
+  const controller = new Controller({ for: cache.of(secrets, { transform }), reconcile })
+  controller.on('error', () => {})
+  void controller.run({ signal })
+  await expect(run(controller.whenIdle({ timeoutMs: 5000 }))).rejects.toThrow('no such key')
+})
+
 it('retries an Event whose write hangs, so that later Events and whenIdle() finish', async () => {
   const controller = new Controller({ for: cache.of(secrets), reconcile })
   void controller.run({ signal })

@@ -107,7 +107,7 @@ it.each([{ requeue: true }, { requeueAfter: 5 }])('keeps the finalizer if cleanu
   expect(takeRequests()).toEqual([])
 })
 
-it.each([false, { requeue: false }, { requeueAfter: 0 }])(
+it.each([false, { requeue: false }, { requeueAfter: 0 }, { requeued: true }, { requeueCount: 2 }])(
   'removes the finalizer if cleanup returns %j',
   async (result) => {
     const { reconcile, cleanup, takeRequests } = setUp([])

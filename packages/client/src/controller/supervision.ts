@@ -1,6 +1,7 @@
 // How `runOperator` controls a controller. None of this is public.
 import { KubeError } from '../api/kube-error.ts'
 import type { Logger } from '../lib/logger.ts'
+import { messageOf } from '../lib/platform.ts'
 import { BUILD_ID } from '../lib/shared-state.ts'
 import type { WarningSession } from '../lib/warnings.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
@@ -28,12 +29,19 @@ export interface Problem {
   readonly retry?: () => void
 }
 
+const HIDDEN_REASON = '; the log has the reason'
+
 /**
  * Returns the end of a problem's message. The probes have no authentication, so they quote only the API server's
  * response. Another error, such as that of a `transform` or a login, may contain a credential.
  */
 export function publicReason(error: unknown): string {
-  return error instanceof KubeError ? `: ${error.message}` : '; the log has the reason'
+  return error instanceof KubeError ? `: ${error.message}` : HIDDEN_REASON
+}
+
+/** Returns a problem's message with the reason that {@link publicReason} has hidden, for the program itself. */
+export function withPrivateReason({ message, cause }: Problem): string {
+  return message.replace(HIDDEN_REASON, () => `: ${messageOf(cause)}`)
 }
 
 /** How a reconcile ended. `requeue` is a success with `requeueAfterMs`. */

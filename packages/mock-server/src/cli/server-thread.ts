@@ -43,7 +43,12 @@ export async function runServerThread(): Promise<void> {
   process.stderr.isTTY = stderrIsTTY
   const closeRequested = once(parent, 'message')
   const { startServer } = await import('./start-server.ts')
-  const { server: _server, kubeconfigFor: _kubeconfigFor, close, ...address } = await startServer(flags).finally(flushOutput)
+  const {
+    server: _server,
+    kubeconfigFor: _kubeconfigFor,
+    close,
+    ...address
+  } = await startServer(flags).finally(flushOutput)
   parent.postMessage(address, [])
   await closeRequested
   await close().finally(flushOutput)

@@ -19,6 +19,12 @@ async function createIn(resource: Pick<ResourceClient, 'create'>): Promise<strin
 beforeAll(() => kube.apply(crd('plain', { group: GROUP }), { fieldManager: 'test' }))
 afterAll(() => server.close())
 
+it.each([{}, IGNORE])('delete with %j honours an inherited dryRun', async (own) => {
+  const name = await createIn(configMaps)
+  await configMaps.delete(name, Object.assign(Object.create({ dryRun: 'All' }), own))
+  expect(await configMaps.get(name, IGNORE)).toBeDefined()
+})
+
 for (const verb of ['get', 'delete'] as const) {
   const call = (resource: ResourceClient, name = 'absent'): Promise<unknown> =>
     verb === 'get' ? resource.get(name, IGNORE) : resource.delete(name, IGNORE)

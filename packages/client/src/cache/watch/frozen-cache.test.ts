@@ -89,6 +89,22 @@ describe('a frozen cache', () => {
     expect(lab.otherRequests()).toEqual([expect.stringMatching(/limit=1&resourceVersion=\d+.*NotOlderThan$/)])
   })
 
+  it('ends the error after a thaw, even if no event or bookmark follows', async () => {
+    await using lab = await start()
+    const { kube: server, instead } = lab.cluster
+    const withoutBookmarks = (request: Request) =>
+      server.fetch(request.url.replace('allowWatchBookmarks=true', ''), { signal: request.signal })
+    instead.push(...Array.from({ length: 100 }, () => withoutBookmarks))
+    lab.control.dropWatches()
+    lab.control.freeze()
+    await lab.write('Secret')
+    await lab.pass(5)
+    expect(lab.informer.lastError).toMatchObject(TOO_LARGE)
+    lab.control.thaw()
+    await lab.pass(4)
+    expect(lab.informer.connection).toBe('live')
+  })
+
   it("sends a view's reads to the server", async () => {
     await using lab = await start()
     const cache = new KubeCache()
@@ -113,6 +129,18 @@ describe('a quiet, healthy cache', () => {
     }
     expect(lab.cluster.sent).toContainEqual(expect.stringMatching(/\?limit=1$/))
     expect(lab.otherRequests()).toEqual([])
+    expect(lab.states).toEqual([])
+  })
+
+  it('causes no error if only the lists from etcd are slow', async () => {
+    await using lab = await start({ emulatedVersion: '1.31', featureGates: { ConsistentListFromCache: false } })
+    const { clock, kube: server, instead } = lab.cluster
+    await lab.write('Secret')
+    const slowFromEtcd = (request: Request) =>
+      delay(clock, request.url.endsWith('?limit=1') ? 2000 : 0).then(() => server.fetch(request))
+    instead.push(...Array.from({ length: 100 }, () => slowFromEtcd))
+    await lab.pass(8)
+    expect(lab.otherRequests()).toContainEqual(expect.stringContaining('NotOlderThan'))
     expect(lab.states).toEqual([])
   })
 

@@ -19,6 +19,8 @@ import type { ListWatch } from './list-watch.ts'
 
 /** Half of the three seconds for which the server waits for its cache. */
 const HALF_WAIT_MS = 1500
+/** Allows for the network's jitter when two durations are compared. */
+const JITTER_MS = 250
 
 interface IdleProbe {
   /** The storage's version. */
@@ -26,21 +28,27 @@ interface IdleProbe {
   readonly durationMs: number
 }
 
-/** Returns the server's 504 if its cache is frozen. */
+/**
+ * Returns the server's 504 if its cache is frozen.
+ *
+ * @param earlier the error that the previous check found, if the store has not advanced since
+ */
 export async function frozenCacheError(
   listWatch: ListWatch<KubeObject>,
   probe: IdleProbe,
+  earlier: Error | undefined,
   clock: Clock,
   signal: AbortSignal,
 ): Promise<Error | undefined> {
   if (probe.durationMs < HALF_WAIT_MS) return undefined
+  if (earlier) return earlier
   const startedAt = monotonicNow(clock)
   const error = await listWatch.lagError(probe.version, signal)
   if (!error) return undefined
   // A retry or a slow network may have delayed the probe. If it waited for the cache, a repeat takes as long as the 504.
   const failedAt = monotonicNow(clock)
   await listWatch.currentVersion(signal)
-  return monotonicNow(clock) - failedAt > failedAt - startedAt - HALF_WAIT_MS ? error : undefined
+  return monotonicNow(clock) - failedAt > failedAt - startedAt - JITTER_MS ? error : undefined
 }
 
 /** Returns the response that made a probe fail or time out, if the server waited for its cache and did not go to etcd. */

@@ -29,6 +29,11 @@ it("blames the CA if Bun's message does", () => {
   expect(suspectSettings(codedError('ERR_BORINGSSL' as string, 'Invalid CA'))).toEqual(['ca'])
 })
 
+it('adds no advice about the network to the error of a blocked request', () => {
+  const cause = codedError('ERR_REQUEST_BLOCKED', 'Blocked GET')
+  expect(connectionError(cause, DIRECT)).toBe(cause)
+})
+
 it('names the proxy without its password, and keeps the code and the cause', () => {
   const cause = codedError('ECONNRESET', 'reset')
   expect(connectionError(cause, { ...DIRECT, proxy: new URL('http://me:secret@proxy.test:3128') })).toMatchObject({

@@ -1,3 +1,4 @@
+import { isBlocked } from '../../adapters/network-error.ts'
 import { ownError } from '../../lib/caller-stack.ts'
 import { messageOf } from '../../lib/platform.ts'
 import type { Route } from './types.ts'
@@ -43,6 +44,8 @@ function diagnose(error: unknown): Diagnosis | undefined {
 
 /** Wraps a socket's error in a TypeError, as fetch does. The message names the server, the cause and the remedy. */
 export function connectionError(cause: unknown, { origin, proxy }: Route): TypeError {
+  // The mock server's guard has its own remedy.
+  if (isBlocked(cause)) return cause
   const { code, reason, errors } = Object(cause) as { code?: string; reason?: string; errors?: unknown[] }
   // List each address's error for an AggregateError. For OpenSSL, use `reason`, because its `message` is unreadable.
   const problem = errors?.map(messageOf).join(', ') ?? reason ?? messageOf(cause)
