@@ -43,8 +43,10 @@ export async function write(
   }
   // Later reads must also reflect a write whose response was lost or had no version, so look it up in storage.
   const written = step.how === 'delete all' ? last.history.keys(`${collection}${step.target.namespace}/`) : [key]
+  // An object that survives a write with its earlier version was not changed by it, so any change is another client's.
+  const keptVersion = step.how !== 'delete all' && Boolean(version) && Number(version) <= last.arrivedAt
   for (const each of written) {
     const change = last.history.firstChange(each, last.arrivedAt, last.respondedAt)
-    if (change) floors.unversioned(each, own(change.revision))
+    if (change && !(keptVersion && change.object)) floors.unversioned(each, own(change.revision))
   }
 }
