@@ -17,7 +17,7 @@ import { programOf as writesOf } from './write-order/program.ts'
 
 const SEED = 1000
 /** A seed whose script includes views of several namespaces. */
-const MULTI_NAMESPACE_SEED = 1004
+const MULTI_NAMESPACE_SEED = 1020
 /** A seed whose writes meet an outage and the write limit. */
 const WRITE_ORDER_SEED = 1003
 
