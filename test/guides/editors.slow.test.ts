@@ -51,15 +51,33 @@ describe('the form', () => {
 })
 
 describe('saveText', () => {
+  type Sample = { saveText: (resource: ResourceClient, original: object, text: string) => Promise<KubeObject> }
+
   async function save(edit: (text: string) => string) {
     const { deployments, original } = await start()
-    type Sample = { saveText: (resource: ResourceClient, original: object, text: string) => Promise<KubeObject> }
     const { saveText } = await importSample<Sample>(sample('function saveText'))
     return saveText(deployments, original, edit(formatManifests([original])))
   }
 
   test('saves a change', async () => {
     expect(await save((text) => text.replace('replicas: 1', 'replicas: 2'))).toMatchObject({ spec: { replicas: 2 } })
+  })
+
+  test('keeps the finalizers and owners that a pasted manifest omits, and removes deleted lines', async () => {
+    const { deployments } = await start()
+    const { saveText } = await importSample<Sample>(sample('function saveText'))
+    const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid: 'u' }]
+    const original = await deployments.patch(
+      'web',
+      { metadata: { finalizers: ['x.io/theirs'], ownerReferences } },
+      'merge',
+    )
+    const pasted = { ...original, metadata: { name: 'web', finalizers: ['x.io/mine'] } }
+    const saved = await saveText(deployments, original, formatManifests([pasted]))
+    expect(saved.metadata).toMatchObject({ finalizers: ['x.io/theirs', 'x.io/mine'], ownerReferences })
+
+    const text = formatManifests([saved]).replace(/^ +- x.io\/theirs\n/m, '')
+    expect((await saveText(deployments, saved, text)).metadata!.finalizers).toEqual(['x.io/mine'])
   })
 
   test.each<[string, (text: string) => string, string]>([

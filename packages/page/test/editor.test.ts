@@ -38,6 +38,49 @@ describe.skipIf(!hasBrowser)('Apply', () => {
     expect((await maps.get('a')).data).toEqual({ color: 'blue', size: 'large' })
   })
 
+  it('keeps the finalizers and owners that a pasted manifest omits', async () => {
+    const owner = { apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid: 'u' }
+    const { button, paste, editor, maps } = await editMap({ finalizers: ['x.io/theirs'], ownerReferences: [owner] })
+    const pastes = [
+      [{}, ['x.io/theirs']],
+      [{ uid: (await maps.get('a')).metadata!.uid, finalizers: ['x.io/mine'] }, ['x.io/theirs', 'x.io/mine']],
+      [{ finalizers: [], ownerReferences: [owner] }, undefined],
+    ] as const
+    for (const [given, finalizers] of pastes) {
+      await paste(JSON.stringify(configMap('a', { color: 'blue' }, given)))
+      await button('Apply').click()
+      await editor.getByText('resourceVersion').waitFor()
+      const { metadata, data } = await maps.get('a')
+      expect([metadata!.finalizers, metadata!.ownerReferences, data]).toEqual([finalizers, [owner], { color: 'blue' }])
+    }
+  })
+
+  it('says that the server ignored an edit of the status', async () => {
+    const { button, paste, outcome, deployments } = await editDeployment()
+    const conditions = [{ type: 'Available', status: 'True', reason: 'Old' }]
+    const text = formatManifests([await deployments.status.patch('web', { status: { replicas: 2, conditions } })])
+    const ignored = 'The server ignored the status, which only controllers write, through the status subresource.'
+    for (const edited of [text.replace('replicas: 2', 'replicas: 5'), text.replace('reason: Old', 'reason: New')]) {
+      await paste(edited)
+      await button('Apply').click()
+      await expect.poll(() => outcome.textContent(), POLL).toBe(`Nothing has changed.\n${ignored}`)
+    }
+    await paste(text.replaceAll(/replicas: \d/g, 'replicas: 8'))
+    await button('Apply').click()
+    await outcome.getByText(new RegExp(`^Stored as version \\d+\\.\\s${ignored}$`)).waitFor()
+  })
+
+  it('leaves a dump of a whole structure out of a refusal', async () => {
+    const spec = { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'nginx' }] } } }
+    const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'once' }, spec }
+    const { button, paste, outcome, openObject } = await openObjects([job], 'jobs.batch')
+    await openObject('once')
+    await paste(JSON.stringify(job))
+    await button('Apply').click()
+    await outcome.getByText('Could not save').waitFor()
+    expect(await outcome.textContent()).toMatch(/^[^{}]+spec\.template: field is immutable[^{}]+$/)
+  })
+
   it('saves although the status has changed', async () => {
     const { button, paste, outcome, deployments, text } = await editDeployment()
     await deployments.status.patch('web', { status: { replicas: 2 } })
@@ -173,6 +216,15 @@ describe.skipIf(!hasBrowser)('Create', () => {
     expect(await names()).toEqual(['a', 'b', 'c', expect.stringMatching(/^x-/)])
   })
 
+  it("suggests a kind's API version", async () => {
+    const { button, paste, outcome } = await editMap()
+    await button('New').click()
+    await paste('{apiVersion: v1, kind: Deployment, metadata: {name: web}}')
+    await button('Create').click()
+    await outcome.getByText('Could not create').waitFor()
+    expect(await outcome.textContent()).toBe('Could not create: v1 has no kind Deployment. Use apiVersion: apps/v1.')
+  })
+
   it('reads JSON, flow style and any indentation, in any namespace', async () => {
     const { page, button, paste, maps } = await editMap()
     const texts = {
@@ -300,14 +352,18 @@ describe.skipIf(!hasBrowser)('Delete', () => {
   })
 
   it('explains a finalizer that blocks it, and the remedy works', async () => {
-    const { page, button, row, paste, names } = await editMap({ finalizers: ['example.com/backup'] })
+    const { page, button, row, paste, outcome, maps, names } = await editMap({ finalizers: ['example.com/backup'] })
     answerQuestions(page, true)
     await button('Delete').click()
     await row('a').getByText('blocked by the finalizer example.com/backup').waitFor()
     await page.getByText('remove the entry from metadata.finalizers').waitFor()
     await paste(manifest('a'))
     await button('Apply').click()
+    await outcome.getByText('Stored as version').waitFor()
+    await paste(formatManifests([await maps.get('a')]).replace(/^ +finalizers:\n.*\n/m, ''))
+    await button('Apply').click()
     await page.getByText('This object has been deleted.').waitFor()
+    expect(await page.getByText('Stored as version').count()).toBe(0)
     expect(await names()).toEqual(['b'])
   })
 })

@@ -3,6 +3,12 @@ import type { KubeObject, ResourceClient } from '@freshread/client'
 import type { Cluster } from '../cluster.ts'
 import type { ListedResource, Named } from './resources.ts'
 
+export const STATUS_IGNORED =
+  'The server ignored the status, which only controllers write, through the status subresource.'
+
+/** The server's copy of a whole rejected structure, such as a pod template, in JSON or Go syntax. */
+const DUMPED_VALUE = /Invalid value: &?[\w.]*\{.*?\}: /g
+
 /**
  * Creates a client for one action. Its writes are journaled and subject to faults, and its reads are neither.
  *
@@ -14,7 +20,13 @@ export function clientOf(cluster: Cluster, warn: (message: string) => void = () 
   return new KubeClient({
     baseURL: location.origin,
     // Retries would use up the faults that the user has set for another client.
-    session: new FreshReadSession({ plainReads: 'keep', maxWaitMs: 0, waitForServerMs: 0, warn }),
+    session: new FreshReadSession({
+      plainReads: 'keep',
+      maxWaitMs: 0,
+      waitForServerMs: 0,
+      // The client's advice is for a programmer.
+      warn: (message) => warn(message.includes('the server ignored the status') ? STATUS_IGNORED : message),
+    }),
     fetch(url, init) {
       const path = url.slice(location.origin.length)
       const isRead = init.method === 'GET'
@@ -44,8 +56,11 @@ export async function findStored(
   }
 }
 
-/** An error's message with a full stop, and without the URL or function name that only a programmer needs. */
+/** An error's message with a full stop, and without the URL, function name or dump that only a programmer needs. */
 export function reasonOf(error: unknown): string {
   const message = (isKubeError(error) && error.status?.message) || (error as Error).message
-  return message.replace(/^(parseManifests|mergeEdit): /, '').replace(/\.?\s*$/, '.')
+  return message
+    .replace(/^(parseManifests|mergeEdit): /, '')
+    .replace(DUMPED_VALUE, '')
+    .replace(/\.?\s*$/, '.')
 }

@@ -3,7 +3,7 @@ import { parseManifests } from '@freshread/client/yaml'
 import { delay, systemClock } from '@freshread/core'
 import type { Cluster } from '../cluster.ts'
 import { findStored, reasonOf } from './client.ts'
-import { keyOf, listedResource, namedOf, type ListedResource } from './resources.ts'
+import { keyOf, listedResource, listedResources, namedOf, type ListedResource } from './resources.ts'
 
 const CRD_ATTEMPTS = 20
 const CRD_PAUSE_MS = 100
@@ -64,7 +64,13 @@ export class Creation {
       try {
         return await kube.kind<KubeObject>(apiVersion, kind, { namespace: metadata!.namespace || 'default' })
       } catch (error) {
-        if (!hasNewCrd || !isNotFound(error) || attempt === CRD_ATTEMPTS) throw error
+        if (!isNotFound(error)) throw error
+        if (!hasNewCrd || attempt === CRD_ATTEMPTS) {
+          const meant = (await listedResources(kube)).find(
+            (each) => each.kind === kind && each.apiVersion !== apiVersion,
+          )
+          throw meant ? new TypeError(`${apiVersion} has no kind ${kind}. Use apiVersion: ${meant.apiVersion}`) : error
+        }
         await delay(systemClock, CRD_PAUSE_MS)
       }
     }

@@ -2,6 +2,7 @@ import { EditConflictError, type KubeClient, type KubeObject, type ResourceClien
 import { formatManifests } from '@freshread/client/yaml'
 import { batch, signal, type Signal } from '@preact/signals'
 import type { Cluster } from '../cluster.ts'
+import { confirmUnload } from '../ui/confirm-unload.ts'
 import { clientOf, findStored, reasonOf, resourceIn } from './client.ts'
 import { Creation, describeCreated } from './creation.ts'
 import { keyOf, namedOf, type ListedResource, type Named } from './resources.ts'
@@ -17,9 +18,7 @@ export interface Outcome {
 /** The drafts with unsaved text. They are kept here, so that they outlive a change of row, resource or tab. */
 export const unsaved: Signal<readonly Draft[]> = signal([])
 
-addEventListener('beforeunload', (event) => {
-  if (unsaved.value.length > 0) event.preventDefault()
-})
+confirmUnload(() => unsaved.value.length > 0)
 
 let lastId = 0
 
@@ -94,11 +93,11 @@ export class Draft {
   async save(conflict?: EditConflictError): Promise<void> {
     await this.#run('Could not save', async (kube, report) => {
       const resource = this.#resourceIn(kube)
-      const stored = await (conflict
+      const { stored, summary } = await (conflict
         ? overwrite(resource, conflict)
         : saveText(resource, this.original.value!, this.text.value))
       this.#show(stored)
-      report(`Stored as version ${stored.metadata!.resourceVersion}.`)
+      report(...summary)
     })
   }
 
@@ -132,7 +131,7 @@ export class Draft {
   /** Runs an action unless another is running, and sets `outcome` to its reports and warnings, or to its error. */
   async #run<T>(
     failure: string,
-    action: (kube: KubeClient, report: (line: string) => void) => Promise<T>,
+    action: (kube: KubeClient, report: (...lines: string[]) => void) => Promise<T>,
   ): Promise<T | undefined> {
     if (this.isBusy.value) return undefined
     this.isBusy.value = true
@@ -140,8 +139,9 @@ export class Draft {
     const lines: string[] = []
     const kube = clientOf(this.#cluster, (warning) => lines.push(warning))
     try {
-      const result = await action(kube, (line) => lines.unshift(line))
-      this.outcome.value = { text: lines.join('\n') }
+      const result = await action(kube, (...reported) => lines.unshift(...reported))
+      // A report and a warning can both say that the status was ignored.
+      this.outcome.value = { text: [...new Set(lines)].join('\n') }
       return result
     } catch (error) {
       this.outcome.value =

@@ -83,7 +83,7 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
       )}
       {latest?.metadata!.deletionTimestamp && stored !== null && <p class="notice">{explainTermination(latest)}</p>}
       <p role="status" class={outcome?.isBad ? 'bad' : 'weak'} tabIndex={outcome?.isBad ? 0 : undefined}>
-        {outcome?.text}
+        {(outcome?.isBad || !isGone) && outcome?.text}
       </p>
       {outcome?.conflict && (
         <button type="button" class="overwrite" onClick={() => draft.save(outcome.conflict)}>

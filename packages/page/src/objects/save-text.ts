@@ -2,13 +2,21 @@
 import { type KubeObject, mergeEdit, type ResourceClient, retryOnConflict } from '@freshread/client'
 import type { EditConflictError } from '@freshread/client'
 import { parseManifests } from '@freshread/client/yaml'
+import { STATUS_IGNORED } from './client.ts'
+
+export interface Saved {
+  readonly stored: KubeObject
+  /** The lines that report the result to the user. */
+  readonly summary: readonly string[]
+}
 
 /** Applies the changes between `original` and `text` to the stored object. Throws an `EditConflictError` on a conflict. */
-export function saveText(resource: ResourceClient, original: KubeObject, text: string): Promise<KubeObject> {
+export function saveText(resource: ResourceClient, original: KubeObject, text: string): Promise<Saved> {
   const [edited, ...others] = parseManifests(text, { strict: true })
   if (!edited || others.length > 0)
     throw new TypeError('the text must have exactly one object. To create objects, use New')
   const pasted = edited.metadata.resourceVersion
+  if (!pasted) keepOmittedMetadata(edited, original)
   return update(resource, original, (current) => {
     // Against another version, pasted text would undo the changes between the two, as if the user had made them.
     const base = [original, current].find(({ metadata }) => !pasted || metadata!.resourceVersion === String(pasted))
@@ -19,8 +27,21 @@ export function saveText(resource: ResourceClient, original: KubeObject, text: s
   })
 }
 
+/**
+ * Adds the finalizers and owners that a manifest omits, because other clients depend on them. An empty list removes them.
+ * Only a text with a resourceVersion is known to have had these entries, so that their absence means a deletion.
+ */
+function keepOmittedMetadata(manifest: KubeObject, original: KubeObject): void {
+  for (const field of ['finalizers', 'ownerReferences'] as const) {
+    const [stored, given] = [original.metadata![field], manifest.metadata![field]]
+    if (!stored || (given && (!Array.isArray(given) || given.length === 0))) continue
+    const entries = [...stored, ...(given ?? [])].map((item) => [Object(item).uid ?? item, item] as const)
+    Object.assign(manifest.metadata!, { [field]: [...new Map(entries).values()] })
+  }
+}
+
 /** Saves the user's side of a conflict. A value that has changed again since then causes another conflict. */
-export function overwrite(resource: ResourceClient, conflict: EditConflictError): Promise<KubeObject> {
+export function overwrite(resource: ResourceClient, conflict: EditConflictError): Promise<Saved> {
   return update(resource, conflict.current, (current) => mergeEdit(conflict.current, conflict.merged, current))
 }
 
@@ -28,8 +49,25 @@ function update(
   resource: ResourceClient,
   { metadata }: KubeObject,
   merge: (current: KubeObject) => KubeObject,
-): Promise<KubeObject> {
-  return retryOnConflict(async () => resource.update(merge(await resource.get(metadata!.name!))))
+): Promise<Saved> {
+  return retryOnConflict(async () => {
+    const current = await resource.get(metadata!.name!)
+    const sent = merge(current)
+    const stored = await resource.update(sent)
+    return { stored, summary: summarize(current, sent, stored) }
+  })
+}
+
+function summarize(current: KubeObject, sent: KubeObject, stored: KubeObject): readonly string[] {
+  const version = stored.metadata!.resourceVersion
+  const success = `Stored as version ${version}.`
+  // The client's own warning misses a nested change, such as one of a condition.
+  if (statusOf(sent) === statusOf(current) || statusOf(stored) !== statusOf(current)) return [success]
+  return [version === current.metadata!.resourceVersion ? 'Nothing has changed.' : success, STATUS_IGNORED]
+}
+
+function statusOf(object: KubeObject): string | undefined {
+  return JSON.stringify((object as { status?: unknown }).status)
 }
 
 /** Lists the stored values that {@link overwrite} would replace, one on each line. */
