@@ -3,7 +3,8 @@ import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { CLIENT_VARIABLES, SCENARIOS } from '../src/lab/scenarios.ts'
 import { clippedContent } from './clipped-content.ts'
-import { type Dashboard, openDashboard, setUpBrowser, startServer } from './dashboard.ts'
+import { type Dashboard, openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { answerQuestions } from './editing.ts'
 import { post, SECRETS, startKind } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -191,6 +192,7 @@ throw 'third'`)
     [{ meanwhile: 'thaw' }, '“thaw”: expected seconds and a control route'],
     [{ schedule: '2 stael' }, 'stael'],
     [{ code: 'await (' }, 'Unexpected token'],
+    [{ code: 'const n: number = 1' }, 'The lab accepts only JavaScript'],
     [{ code: "Promise.reject(new Error('unhandled')); await new Promise(() => {})" }, 'unhandled'],
     [{ code: "setTimeout(() => { throw new Error('uncaught') }); await new Promise(() => {})" }, 'uncaught'],
   ])('ends with the reason for %j', async (changes, message) => {
@@ -243,6 +245,31 @@ describe.skipIf(!hasBrowser)('edits and links', () => {
     expect(await page.getByRole('textbox', { name: 'Schedule' }).inputValue()).toBe('2 stale')
     await button('Discard edits').click()
     await code.getByText('await fetch(maps, json').waitFor()
+  })
+
+  it('asks before a reload discards an edit that is not in the URL', async () => {
+    const { page, button, openTab } = await openLab('lab/write-then-list/axios')
+    const schedule = page.getByRole('textbox', { name: 'Schedule' })
+    const scenario = page.getByRole('combobox', { name: 'Scenario' })
+    const questions = answerQuestions(page, false)
+    const expectQuestions = async (count: number): Promise<void> => {
+      await page.evaluate('location.reload()')
+      await expect.poll(() => questions, POLL).toHaveLength(count)
+    }
+    await schedule.fill('2 stale')
+    await page.waitForURL(/stale/)
+    await page.reload()
+    await expect.poll(() => schedule.inputValue(), POLL).toBe('2 stale')
+    await openTab('Journal')
+    await expectQuestions(1)
+    await openTab('Lab')
+    await scenario.selectOption('herd')
+    await expectQuestions(2)
+    await scenario.selectOption('write-then-list')
+    await button('Discard edits').click()
+    await openTab('Journal')
+    await page.reload()
+    expect(questions).toEqual(['beforeunload', 'beforeunload'])
   })
 
   it('says that a link is cut, also on a phone', async () => {

@@ -21,6 +21,13 @@ export class LabState {
     return `#lab${toLink(this.shown.peek())}`
   }
 
+  /** Whether a reload would discard an edit. The URL restores only the shown experiment, and only in the lab's tab. */
+  get hasEditsOutsideUrl(): boolean {
+    const shown = this.shown.peek()
+    const others = [...this.#drafts.values()].filter(({ scenario }) => scenario !== shown.scenario)
+    return others.some(isChanged) || (isChanged(shown) && !location.hash.startsWith('#lab/'))
+  }
+
   /** Opens the experiment that the URL links to. A plain `#lab` returns to the last experiment. */
   followUrl(): void {
     const [, link] = /^#lab(\/.*|)$/s.exec(location.hash) ?? []

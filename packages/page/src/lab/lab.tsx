@@ -1,6 +1,7 @@
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useLayoutEffect } from 'preact/hooks'
+import { confirmUnload } from '../ui/confirm-unload.ts'
 import { CodeEditor } from './code-editor.tsx'
 import { LabState } from './lab-state.ts'
 import { isChanged } from './link.ts'
@@ -11,6 +12,7 @@ import { VARIABLES } from './variables.ts'
 import './lab.css'
 
 const lab = new LabState()
+confirmUnload(() => lab.hasEditsOutsideUrl)
 
 /** Runs the same code side by side, without and with a read-your-writes session. */
 export function Lab(): JSX.Element {
