@@ -121,6 +121,15 @@ describe.skipIf(!hasBrowser)('caches', () => {
     expect(await violations()).toEqual([])
   })
 
+  it("reports an invalid lag, and shows the server's lag again", async () => {
+    const { page } = await openDashboard((await startServer()).url)
+    const lag = page.getByLabel('Lag of all caches, milliseconds')
+    await lag.fill('-5')
+    await lag.press('Enter')
+    await expect.poll(() => lag.inputValue(), POLL).toBe('0')
+    expect(await page.getByRole('alert').textContent()).toContain('whole number of milliseconds, 0 or more')
+  })
+
   it('freezes, thaws, delays, compacts and restarts caches: all of them, and one', async () => {
     const { url, server } = await startServer()
     const { page, button } = await openDashboard(url)

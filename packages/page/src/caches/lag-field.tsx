@@ -16,8 +16,11 @@ export function LagField({
   /** The uncommitted input, which server updates must not overwrite. */
   const draft = useSignal<string | undefined>(undefined)
   const apply = async (input: HTMLInputElement): Promise<void> => {
-    if (!input.reportValidity()) return
-    await page.control('lag', { ms: input.valueAsNumber || 0, ...(resource !== undefined && { resource }) })
+    if (input.validity.valid) {
+      await page.control('lag', { ms: input.valueAsNumber || 0, ...(resource !== undefined && { resource }) })
+    } else {
+      page.problem.value = `${label} is unchanged. Enter a whole number of milliseconds, 0 or more.`
+    }
     draft.value = undefined
   }
   return (
@@ -30,7 +33,8 @@ export function LagField({
         aria-label={`${label}, milliseconds`}
         value={draft.value ?? ms}
         onInput={({ currentTarget }) => (draft.value = currentTarget.value)}
-        onChange={({ currentTarget }) => void apply(currentTarget)}
+        // preact/compat would call `onChange` on each keystroke, before `onInput`.
+        onChangeCapture={({ currentTarget }) => void apply(currentTarget)}
       />
       ms
     </label>
