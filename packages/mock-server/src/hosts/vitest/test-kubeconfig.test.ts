@@ -1,11 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { kubeconfigFor } from '../kubeconfig.ts'
 import { hideRealCluster } from './test-kubeconfig.ts'
 
 const ALLOWED = 'https://127.0.0.1:6443'
+const SHIPPED = join(import.meta.dirname, '../test-kubeconfig.yaml')
 let file: string
 
 beforeEach(() => {
@@ -26,11 +27,11 @@ it.each([
   ['a name that only contains a reserved one', configFor('https://test.example.com.internal')],
   ['a real cluster and no current context', configFor('https://127.0.0.1:7443').replace(/current-context.*/, '')],
   ['invalid YAML', '{'],
-  ['nothing', ''],
+  ['a cluster and no context', 'clusters: [{ name: a, cluster: { server: "https://127.0.0.1:7443" } }]'],
 ])('replaces a kubeconfig with %s', (_, text) => {
   writeFileSync(file, text)
-  hideRealCluster('replaced')
-  expect(process.env['KUBECONFIG']).toBe('replaced')
+  hideRealCluster(SHIPPED)
+  expect(process.env['KUBECONFIG']).toBe(SHIPPED)
 })
 
 it.each([
@@ -40,7 +41,7 @@ it.each([
   configFor(ALLOWED),
 ])('keeps a kubeconfig for tests (%#)', (text) => {
   writeFileSync(file, text)
-  hideRealCluster('replaced')
+  hideRealCluster(SHIPPED)
   expect(process.env['KUBECONFIG']).toBe(file)
 })
 
@@ -50,9 +51,49 @@ it.each([
   ['127.0.0.1', true],
   ['::1', true],
 ])('keeps the in-cluster address %s: %s', (host, isKept) => {
+  vi.stubEnv('KUBECONFIG', undefined).stubEnv('HOME', file).stubEnv('USERPROFILE', file)
   vi.stubEnv('KUBERNETES_SERVICE_HOST', host)
   vi.stubEnv('KUBERNETES_SERVICE_PORT', '6443')
-  hideRealCluster('replaced')
+  hideRealCluster(SHIPPED)
   expect(process.env['KUBERNETES_SERVICE_HOST']).toBe(isKept ? host : undefined)
-  expect(process.env['KUBECONFIG']).toBe(isKept ? file : 'replaced')
+  expect(process.env['KUBECONFIG']).toBe(isKept ? undefined : SHIPPED)
+})
+
+it.each([undefined, '', 'kind: Config\nclusters: null', 'clusters: []'])('keeps a scratch file with %j', (text) => {
+  if (text !== undefined) writeFileSync(file, text)
+  hideRealCluster(SHIPPED)
+  expect(process.env['KUBECONFIG']).toBe(file)
+})
+
+it('replaces a list of files if a later one has a cluster, or if the list is empty', () => {
+  writeFileSync(file, configFor('https://127.0.0.1:7443'))
+  vi.stubEnv('HOME', file).stubEnv('USERPROFILE', file)
+  for (const list of [`${file}.missing${delimiter}${file}`, delimiter]) {
+    vi.stubEnv('KUBECONFIG', list)
+    hideRealCluster(SHIPPED)
+    expect(process.env['KUBECONFIG']).toBe(SHIPPED)
+  }
+})
+
+it('keeps any kubeconfig if every server is allowed', () => {
+  writeFileSync(file, '{')
+  vi.stubEnv('FRESHREAD_ALLOW_CLUSTERS', '*')
+  hideRealCluster(SHIPPED)
+  expect(process.env['KUBECONFIG']).toBe(file)
+})
+
+it.each([
+  ['overwritten', () => writeFileSync(`${file}.shipped`, configFor('https://other.test'))],
+  [
+    'edited',
+    () => writeFileSync(`${file}.shipped`, readFileSync(SHIPPED, 'utf8').replace('context: test', 'context: a')),
+  ],
+  ['deleted', () => {}],
+])("throws if the package's file has been %s, even if KUBECONFIG already names it", (_, change) => {
+  change()
+  writeFileSync(file, configFor('https://127.0.0.1:7443'))
+  for (const given of [file, `${file}.shipped`]) {
+    vi.stubEnv('KUBECONFIG', given)
+    expect(() => hideRealCluster(`${file}.shipped`)).toThrow(/Reinstall.*own/)
+  }
 })
