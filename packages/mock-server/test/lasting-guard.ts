@@ -2,7 +2,7 @@
 // file calls this once, and the order of the tests matters.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { createServer as createHttpsServer } from 'node:https'
+import https, { createServer as createHttpsServer } from 'node:https'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { listenOnLoopback } from '../../../test/support/net/listen.ts'
 import { kubeHandlers, type ServerAddress } from '../src/hosts/msw.ts'
@@ -35,6 +35,11 @@ export function itKeepsTheGuardsRules(setupServer: SetupServer): void {
     network.listen({ onUnhandledRequest: 'bypass', onUnhandledFrame: 'bypass' })
     network.close()
   }
+
+  it("leaves https.get a plain method, which node:test's mock.method() requires", () => {
+    create('https://cluster.test')
+    expect(Object.getOwnPropertyDescriptor(https, 'get')?.value).toBeTypeOf('function')
+  })
 
   it('blocks nothing until MSW has listened, and then blocks even if no request has reached MSW', async () => {
     const real = await startReal()

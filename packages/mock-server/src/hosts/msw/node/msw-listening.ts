@@ -1,38 +1,45 @@
 // Detects whether MSW has listened in this process. Handlers receive no event for that, and a request can escape before
 // any has reached them. See docs/decisions/msw-internals.md.
 
-/** The symbols under which the interceptors of msw 2 are globals while they are applied. */
-const MSW_2_INTERCEPTOR = /^(?:fetch|fetch-interceptor|client-request-interceptor)$/
+/** While msw 2 listens, its batch of interceptors is a global under a symbol with one of these names. nock's has another. */
+const MSW_2_BATCHES = ['setup-server', 'interceptor-source'] as const
 
-let hasMsw2Closed = false
-let isObserving = false
+let hasMsw2Listened = false
+let isMsw2 = false
 
 export function hasMswListened(): boolean {
-  // msw 3 fills this registry when it first listens, and never empties it.
+  // msw 3 fills this registry when it first listens, and never empties it. nock 15 fills it too.
   const registry = Reflect.get(globalThis, '__MSW_INTERCEPTORS_REGISTRY') as Map<symbol, unknown> | undefined
-  return Boolean(registry?.size) || hasMsw2Closed || isMsw2Listening()
+  return noteMsw2Listening() || (!isMsw2 && Boolean(registry?.size))
 }
 
-function isMsw2Listening(): boolean {
-  return Object.getOwnPropertySymbols(globalThis).some(({ description = '' }) => MSW_2_INTERCEPTOR.test(description))
+/** Records whether msw 2 listens now, and returns whether it has ever been seen to. */
+export function noteMsw2Listening(): boolean {
+  return (hasMsw2Listened ||= Object.getOwnPropertySymbols(globalThis).some(
+    (symbol) => MSW_2_BATCHES.some((name) => name === symbol.description) && Reflect.get(globalThis, symbol),
+  ))
 }
 
-/**
- * msw 2 leaves no trace after `close()`, so this function observes that call. It restores `https.get` before it removes
- * its last interceptor. The accessor that detects this then becomes a plain property again.
- */
-export function observeMsw2(): void {
-  const https = globalThis.process?.getBuiltinModule?.('node:https')
-  if (isObserving || https === undefined) return
-  isObserving = true
-  let value: unknown = https.get
-  Object.defineProperty(https, 'get', {
+/** msw 2 leaves no trace after `close()`, so this function observes `listen()` or `close()`, as each version permits. */
+export function observeMsw2(SetupApi: { readonly prototype: object }): void {
+  if (isMsw2 || globalThis.process?.getBuiltinModule === undefined) return
+  isMsw2 = true
+  if (noteMsw2Listening()) return
+  // Recent versions assign to a registered symbol when they listen.
+  const symbol = Symbol.for(MSW_2_BATCHES[1])
+  Object.defineProperty(globalThis, symbol, {
     configurable: true,
-    get: () => value,
-    set(next: unknown) {
-      value = next
-      hasMsw2Closed = isMsw2Listening()
-      if (hasMsw2Closed) Object.defineProperty(https, 'get', { value, writable: true })
+    get: () => undefined,
+    set(value: unknown) {
+      Object.defineProperty(globalThis, symbol, { value, writable: true })
+      noteMsw2Listening()
     },
   })
+  // Older versions have a private symbol, which they remove in this method.
+  const disposable = Object.getPrototypeOf(SetupApi.prototype) as { dispose: (this: unknown) => unknown }
+  const { dispose } = disposable
+  disposable.dispose = function () {
+    noteMsw2Listening()
+    return dispose.call(this)
+  }
 }

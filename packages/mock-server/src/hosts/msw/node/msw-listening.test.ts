@@ -1,0 +1,20 @@
+import { BatchInterceptor } from '@mswjs/interceptors'
+import { FetchInterceptor } from '@mswjs/interceptors/fetch'
+import { setupServer } from 'msw-v2/node'
+import { expect, it, onTestFinished } from 'vitest'
+import { hasMswListened, observeMsw2 } from './msw-listening.ts'
+
+it("tells msw 2 from nock, which applies the same interceptors, even with another copy of msw's classes", () => {
+  const nock = new BatchInterceptor({ name: 'nock-interceptor', interceptors: [new FetchInterceptor()] })
+  nock.apply()
+  onTestFinished(() => nock.dispose())
+  class OtherDisposable {
+    dispose(): void {}
+  }
+  observeMsw2(class extends OtherDisposable {})
+  expect(hasMswListened()).toBe(false)
+  const network = setupServer()
+  network.listen()
+  network.close()
+  expect(hasMswListened()).toBe(true)
+})
