@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { FakeClock } from '@freshread/core/testing'
+import { kubeMatchers } from '../hosts/matchers.ts'
 import { createKubeServer, type KubeServerOptions } from '../server/kube-server.ts'
 import { configMap } from '../../../../test/support/objects.ts'
 
@@ -78,7 +79,10 @@ describe('filters that can never match', () => {
     [{ status: '200' }, 'must be a number'],
     [{ resource: 'deployments', group: 'batch' }, "Use one of 'apps'"],
     [{ resource: 'roles', group: 'authorization.k8s.io' }, "Use one of 'rbac.authorization.k8s.io'"],
-    [{ resource: 'deployments', version: 'v1beta1' }, "Use one of 'v1'"],
+    [{ resource: 'deployments', version: 'apps/v1' }, "version: 'v1'?"],
+    [{ resource: 'deployments', group: 'app' }, "group: 'apps'?"],
+    [{ resource: 'ingress', group: 'extensions' }, "resource: 'ingresses'?"],
+    [{ resource: 'gadgetry', version: 'V1' }, "version: 'v1'?"],
     [{ resource: 'pods', subresource: 'nonsense' }, 'Use one of'],
     [{ group: 'networking.k8s.oi' }, "group: 'networking.k8s.io'?"],
     [{ version: 'V1' }, "version: 'v1'?"],
@@ -104,6 +108,30 @@ describe('filters that can never match', () => {
     const { journal, ready } = start({ customKinds })
     await ready()
     expect(journal.writes(filter)).toEqual([])
+  })
+
+  it.each([
+    { group: 'policy', version: 'v1beta1' },
+    { resource: 'horizontalpodautoscalers', version: 'v2beta2' },
+    { resource: 'podsecuritypolicies', group: 'policy' },
+    { resource: 'ingresses', group: 'extensions' },
+    { group: 'extensions' },
+    { resource: 'gadgets', group: 'example.com' },
+    { resource: 'midgets', group: 'example.com' },
+    { resource: 'widgets', group: 'examples.com' },
+  ])('do not include %o, which a client can request although it is not served', async (filter) => {
+    const kube = start({ customKinds })
+    await kube.ready()
+    expect(kube.journal.entries(filter)).toEqual([])
+    expect(kubeMatchers.toHaveReceivedRequest(kube, filter).pass).toBe(false)
+    const { version = 'v1', ...match } = filter
+    kube.control.failNext({ status: 403, match })
+    const path = `/apis/${match.group ?? 'autoscaling'}/${version}/${match.resource ?? 'things'}`
+    expect((await kube.fetch(path)).status).toBe(403)
+  })
+
+  it('include an unknown resource without a group in a matcher', () => {
+    expect(() => kubeMatchers.toHaveReceivedRequest(start(), { resource: 'unicorns' })).toThrow('add its group')
   })
 
   it('do not include a filter that finds a mistaken request', async () => {
