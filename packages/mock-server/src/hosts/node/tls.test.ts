@@ -197,6 +197,26 @@ describe('kubeconfigFor', () => {
     })
   })
 
+  it.each<ServeOptions>([{}, { authorize: () => true }, { user: { username: 'joe', groups: [] } }])(
+    'throws for a token that the server would ignore with %o',
+    async (options) => {
+      const { kubeconfigFor, server } = await start(options)
+      for (const token of ['jane', 'eyal']) expect(() => kubeconfigFor({ token })).toThrow('the option tokens')
+      expect(kubeconfigFor({ token: server.adminToken, namespace: 'shop' })).toContain('shop')
+    },
+  )
+
+  it("accepts a service account's token, and any token if a function chooses the user", async () => {
+    const { kubeconfigFor, server } = await start({})
+    await server.load({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'a' } })
+    const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"spec":{}}' }
+    const response = await server.fetch('/api/v1/namespaces/default/serviceaccounts/a/token', init)
+    const { status } = (await response.json()) as { status: { token: string } }
+    expect(kubeconfigFor({ token: status.token })).toContain(status.token)
+    const chosen = await start({ user: () => tokens.secret })
+    expect(chosen.kubeconfigFor({ token: 'jane' })).toContain('jane')
+  })
+
   it('throws without TLS, where the token would not be sent', async () => {
     const { kubeconfigFor } = await start({ tokens, tls: false })
     expect(() => kubeconfigFor({ token: 'secret' })).toThrow('pass tls: true')
