@@ -35,6 +35,18 @@ test('saves an edit while a colleague and a controller write', async ({ page, ku
   })
 })
 
+test('keeps a finalizer that a pasted manifest omits', async ({ page, kube }) => {
+  const colleague = deploymentsAt(kube.url)
+  await colleague.patch('web', { metadata: { finalizers: ['example.com/backup'] } }, 'merge')
+  await page.reload()
+  await page.getByRole('button', { name: 'Edit' }).click()
+
+  await page.getByLabel('YAML').fill(JSON.stringify(deploymentOf('web')))
+  await page.getByRole('button', { name: 'Save' }).click()
+  await expect(page.getByLabel('YAML')).toBeHidden()
+  expect((await colleague.get('web')).metadata?.finalizers).toEqual(['example.com/backup'])
+})
+
 test('shows a conflict, and continues from the merged object', async ({ page, kube }) => {
   const colleague = deploymentsAt(kube.url)
   await colleague.patch('web', { spec: { replicas: 2, minReadySeconds: 1 } })
