@@ -15,9 +15,11 @@ import { checkServerOptionNames } from '../server/options.ts'
 import { kubeHandlers, type KubeHandler, type KubeHandlersOptions } from './msw/handlers.ts'
 import { guardRoute } from './msw/guard.ts'
 import { withSocketWrapper, type Intercept, type InterceptedServer } from './msw/interception.ts'
+import { onWorkerStop } from './msw/page-guard.ts'
 import { SETUP_NAMES, setUp, type SetupOptions } from './msw/setup.ts'
 import { guardSockets } from './msw/socket-guard.ts'
 import { inPage, onUnhandledFrame } from './msw/unhandled.ts'
+import { drainWorker } from './msw/worker-probe.ts'
 
 export { kubeHandlers, type KubeHandler, type KubeHandlersOptions }
 export type { InterceptedServer as InterceptedKubeBrowser } from './msw/interception.ts'
@@ -119,7 +121,11 @@ async function startWorker(workerUrl: string | undefined): Promise<Intercept> {
       use: (...added) => worker.use(...added),
       resetHandlers: (...next) => worker.resetHandlers(...next),
       listHandlers: () => worker.listHandlers(),
-      stop: () => worker.stop(),
+      async stop() {
+        onWorkerStop()
+        await drainWorker()
+        await worker.stop()
+      },
     }
   })
 }

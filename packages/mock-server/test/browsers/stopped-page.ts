@@ -31,7 +31,8 @@ void runChecks({
   running: () => start().then(() => remove(`${NODES}/running`)),
   async atOnce() {
     const stopping = stop()
-    const outcome = await remove(`${NODES}/at-once`)
+    // Many requests keep the worker busy until after its stop.
+    const outcome = await Promise.all(Array.from({ length: 100 }, () => remove(`${NODES}/at-once`)))
     await stopping
     return outcome
   },

@@ -51,12 +51,14 @@ function onStop(): void {
   guardPage()
 }
 
+/** Starts to block. Call it earlier than the worker stops, to keep new requests from racing that stop. */
+export function onWorkerStop(): void {
+  worker = undefined
+  onStop()
+}
+
 function observeWorker(): void {
   if (isWebSocketIntercepted()) worker = { hasSockets: true }
-  const onWorkerStop = (): void => {
-    worker = undefined
-    onStop()
-  }
   globalThis.addEventListener?.('message', ({ data, source }) => {
     if (source === window && (data as { type?: unknown } | null)?.type === 'msw/worker:stop') onWorkerStop()
   })

@@ -15,6 +15,7 @@ const PROBE_PATH = '/freshread-probe.json'
  * response.
  */
 const PROBE_HEADER = 'freshread-probe'
+const DRAIN_MS = 2000
 
 /** Sends a probe for `url` through this page's service worker. Resolves to true if a mock server's handler confirms it. */
 export async function isSafeInWorker(url: string, unpatchedFetch: typeof fetch): Promise<boolean> {
@@ -22,6 +23,14 @@ export async function isSafeInWorker(url: string, unpatchedFetch: typeof fetch):
   const init: RequestInit = { method: 'HEAD', headers: { [PROBE_HEADER]: url }, cache: 'no-store', redirect: 'error' }
   const response = await unpatchedFetch(globalThis.origin + PROBE_PATH, init).catch(() => undefined)
   return response?.headers.get(PROBE_HEADER) === url
+}
+
+/**
+ * Waits until the worker has passed this page's earlier requests to MSW. Once it has stopped, it would send them to the
+ * network. The wait is limited, because a user's catch-all handler may never respond.
+ */
+export async function drainWorker(): Promise<void> {
+  await isSafeInWorker(globalThis.origin, (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(DRAIN_MS) }))
 }
 
 /** Whether a request is a probe from {@link isSafeInWorker}. */
