@@ -50,7 +50,7 @@ describe.skipIf(!hasBrowser).each([1280, 390])('at a width of %i px', (width) =>
   })
 
   it.each([
-    ['Workloads', `deployments.apps "${LONG_NAME}" not found`],
+    ['Workloads', 'has been deleted'],
     ['Journal', 'apiVersion'],
   ])('clips nothing in the details of a row in %s', async (tab, text) => {
     const { url } = await startCrowded(demoWorkloads('checkout'))
