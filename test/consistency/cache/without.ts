@@ -150,7 +150,7 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   },
   'a limit to its waits': {
     rule: 'availability',
-    seed: 27,
+    seed: 3,
     plant: () => replaceMethod(Waiters, 'until', (until, isReached) => until(isReached, undefined)),
   },
 }
