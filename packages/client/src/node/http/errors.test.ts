@@ -30,7 +30,7 @@ it("blames the CA if Bun's message does", () => {
 })
 
 it('adds no advice about the network to the error of a blocked request', () => {
-  const cause = codedError('ERR_REQUEST_BLOCKED', 'Blocked GET')
+  const cause = codedError('ERR_REQUEST_BLOCKED' as string, 'Blocked GET')
   expect(connectionError(cause, DIRECT)).toBe(cause)
 })
 
