@@ -8,7 +8,6 @@
  * @module
  */
 
-import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import { formatEntries } from '../control/journal/format.ts'
 import type { MemoryJournal, JournalFilter } from '../control/journal/journal.ts'
 
@@ -113,9 +112,13 @@ function journalOf(matcher: string, received: unknown, filter: JournalFilter): M
 }
 
 function timesOf(options: RequestCount): number | undefined {
-  checkOptionNames('toHaveReceivedRequest', options, { times: true } satisfies OptionNames<RequestCount>)
-  const { times } = options
-  if (times === undefined || (Number.isInteger(times) && times >= 0)) return times
+  // This entry must load in Jest's jsdom, where core and its `checkOptionNames` cannot.
+  const isObject = typeof options === 'object' && options !== null
+  const [unknown] =
+    Object.entries(isObject ? options : {}).find(([name, value]) => name !== 'times' && value !== undefined) ?? []
+  if (unknown) throw new TypeError(`toHaveReceivedRequest: unknown option "${unknown}"; the options are times`)
+  if (isObject && (options.times === undefined || (Number.isInteger(options.times) && options.times >= 0)))
+    return options.times
   throw new TypeError(`toHaveReceivedRequest: expected options such as { times: 2 }, got ${JSON.stringify(options)}`)
 }
 
