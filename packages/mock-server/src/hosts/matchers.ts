@@ -8,7 +8,7 @@
  * @module
  */
 
-import { formatEntries } from '../control/journal/format.ts'
+// Import only types. This entry must load in Jest's jsdom, where core cannot.
 import type { MemoryJournal, JournalFilter } from '../control/journal/journal.ts'
 
 export type { JournalFilter }
@@ -74,7 +74,7 @@ export const kubeMatchers: {
       message: () =>
         pass
           ? `Expected a stale read, but found none.${lastRequests(journal)}`
-          : `Expected no stale reads, but found ${stale.length}:\n${formatEntries(stale)}`,
+          : `Expected no stale reads, but found ${stale.length}:\n${journal.formatEntries(stale)}`,
     }
   },
 
@@ -112,7 +112,6 @@ function journalOf(matcher: string, received: unknown, filter: JournalFilter): M
 }
 
 function timesOf(options: RequestCount): number | undefined {
-  // This entry must load in Jest's jsdom, where core and its `checkOptionNames` cannot.
   const isObject = typeof options === 'object' && options !== null
   const [unknown] =
     Object.entries(isObject ? options : {}).find(([name, value]) => name !== 'times' && value !== undefined) ?? []
