@@ -7,7 +7,7 @@ import { CONTENDERS } from './contenders.ts'
 
 const CALLS = 20
 const ROUNDS = 5
-const TRIES = 5
+const TRIES = 10
 
 /** Counts the calls that fail when one process increments a counter twenty times at once. */
 export async function measureContendingUpdates(target: Target): Promise<Record<string, object>> {
@@ -42,14 +42,14 @@ function incremented(stored: ConfigMap): ConfigMap {
   return { ...stored, data: { count: String(Number(stored.data?.['count']) + 1) } }
 }
 
-/** The usual loop, with the backoff and jitter of `retryOnConflict`. */
+/** The usual loop, with the attempts, backoff and jitter of `retryOnConflict`. */
 async function updateByHand(client: Client, change: (stored: ConfigMap) => ConfigMap): Promise<unknown> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await client.replace(change(await client.get()))
     } catch (error) {
       if (!isConflict(error) || attempt === TRIES) throw error
-      await sleep(10 * 2 ** (attempt - 1) * (1 + Math.random() / 2))
+      await sleep(Math.min(10 * 2 ** (attempt - 1), 100) * (1 + Math.random() / 2))
     }
   }
 }

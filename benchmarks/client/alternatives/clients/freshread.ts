@@ -7,7 +7,7 @@ export function createClient({ kubeconfig }: Target): Client {
   return {
     replace: (body) => configMaps.update(body),
     patch: (object, body) => configMaps.patch(object, body),
-    update: (change) => configMaps.createOrUpdate({ metadata: { name } }, change, { tries: 5 }),
+    update: (change) => configMaps.createOrUpdate({ metadata: { name } }, change),
     get: () => configMaps.get(name),
     list: async () => (await configMaps.list().all()).items,
     listAtVersion0: async () => (await configMaps.list({ resourceVersion: '0' }).all()).items,
