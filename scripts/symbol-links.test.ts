@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, '..')
 
 describe('the manual', () => {
   const read = (file: string) => (existsSync(join(root, file)) ? readFileSync(join(root, file), 'utf8') : undefined)
-  const pages = globSync(['README.md', 'packages/*/README.md', 'docs/**/*.md'], {
+  const pages = globSync(['README.md', 'packages/*/README.md', '{docs,design}/**/*.md'], {
     cwd: root,
     exclude: ['docs/{api-reference,dist,node_modules}'],
   })

@@ -8,7 +8,7 @@ import { pageOf } from './pages.ts'
 
 const symbolUrls = JSON.parse(readFileSync(SYMBOL_URLS, 'utf8')) as Record<string, string>
 /** The pages for users, which may link only to public symbols. */
-const USER_PAGE = /^docs\/(?!internals|decisions)/
+const USER_PAGE = /^docs\//
 
 /**
  * Pages link to each other, and to sources, by their place in the repository, so that they read well there. Here a link to

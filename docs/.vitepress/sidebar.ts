@@ -145,8 +145,8 @@ export const manualSidebar: DefaultTheme.SidebarItem[] = [
     collapsed: true,
     items: [
       { text: 'Contributing', link: '/CONTRIBUTING' },
-      { text: 'Internals', link: '/internals/architecture' },
-      { text: 'Design decisions', link: '/decisions' },
+      { text: 'Internals', link: '/design/internals/architecture' },
+      { text: 'Design decisions', link: '/design/decisions' },
       { text: 'Tests', link: '/test' },
       { text: 'Recording a real server', link: '/test/conformance/oracle' },
       { text: 'Consistency checks', link: '/test/consistency' },

@@ -11,8 +11,6 @@ const FOLDERS: Readonly<Record<string, string>> = {
   client: 'Client',
   testing: 'Testing',
   reference: 'Reference',
-  internals: 'Internals',
-  decisions: 'Decisions',
 }
 
 /** Lists every page of the manual, with a section for each folder. */

@@ -40,7 +40,7 @@ export interface CostResult {
 }
 
 /**
- * Checks one sender's requests against the cost rules in docs/internals/freshness.md. While the watches work, a request
+ * Checks one sender's requests against the cost rules in design/internals/freshness.md. While the watches work, a request
  * is justified only if a read needs it to resolve an {@link UnconfirmedChange}.
  */
 export function checkCosts(check: CostCheck): CostResult {

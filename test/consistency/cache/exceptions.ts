@@ -1,5 +1,5 @@
 // The exceptions to cost rule 1: requests that a cache may send although its watches work and every write succeeded.
-// docs/internals/freshness.md must state or link to each of them. See the table in ../README.md.
+// design/internals/freshness.md must state or link to each of them. See the table in ../README.md.
 import type { Status } from '@freshread/client'
 import type { Journal, Operation, Read } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'

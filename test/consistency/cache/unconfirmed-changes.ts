@@ -1,7 +1,7 @@
 // Finds the changes for which a read from a view may query the server. A change is "unconfirmed" if the session knows
 // of it, but cannot count on a watch event to confirm it. An example is a write whose response was lost.
 //
-// Cost rule 3 allows one request per unconfirmed change in each affected namespace. docs/internals/freshness.md must
+// Cost rule 3 allows one request per unconfirmed change in each affected namespace. design/internals/freshness.md must
 // list every kind of unconfirmed change.
 import { type CachedRead, type Journal, type Operation, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'
