@@ -93,7 +93,7 @@ function verifyGettingStarted(project: Project): void {
 function runAsDocumented(project: Project, page: string): string {
   const command = /^npx (freshread run .*)$/m.exec(readFileSync(join(ROOT, page), 'utf8'))![1]!
   const [program, ...args] = command.split(' ')
-  const sample = samplesOf(page).find(({ code }) => code.includes('connect('))!
+  const sample = samplesOf(page).find(({ code }) => code.includes('connect(') && code.includes('console.log('))!
   writeFileSync(join(project.directory, args.at(-1)!), sample.code)
   return project.run(program!, ...args)
 }
