@@ -34,8 +34,12 @@ export interface HistoryEvent {
 export interface HistoryOptions {
   /** How long events should be kept, in milliseconds. Default {@link defaultEventFreshDuration}. */
   readonly eventFreshDuration?: number
-  /** Default: 100, or `upperBoundCapacity` if that is less. */
+  /**
+   * A full ring halves down to this size if three quarters of its events are older than `eventFreshDuration`.
+   * Default: 100, or `upperBoundCapacity` if that is less.
+   */
   readonly lowerBoundCapacity?: number
+  /** A full ring doubles up to this size if all its events are within `eventFreshDuration`. */
   readonly upperBoundCapacity?: number
   /** The initial capacity. Default: `lowerBoundCapacity`. */
   readonly capacity?: number

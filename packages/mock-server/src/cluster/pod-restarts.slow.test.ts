@@ -1,4 +1,4 @@
-// Checks that loading a pod or a node again behaves as docs/testing/loading.md describes.
+// Checks that loading a pod or a node again behaves as the comment of `KubeServer.load` describes.
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { plainPod, startCluster } from '../../test/cluster.ts'
 import { createKubeServer, type ClusterOptions, type ContainerFunction } from '../index.ts'
