@@ -1,5 +1,5 @@
 // Checks the exception for `kube.apply()` in "When a newer write can still be lost"
-// in docs/client/retries.md, and its remedy.
+// in docs/client/writes.md, and its remedy.
 import { expect, onTestFinished, test } from 'vitest'
 import { FreshReadSession, KubeClient } from '../../packages/client/src/index.ts'
 import { FakeClock, createKubeServer } from '../../packages/mock-server/src/index.ts'

@@ -5,7 +5,7 @@ import { configMap } from '../support/objects.ts'
 import { axiosWithSession, plainAxios, startSampleCluster } from './sample-cluster.ts'
 import { importSample, sampleWith } from './sample-folder.ts'
 
-describe('restarts.md', () => {
+describe('writes.md', () => {
   async function start() {
     const cluster = await startSampleCluster()
     vi.stubGlobal('http', (await axiosWithSession(cluster.url)).http)
@@ -14,7 +14,7 @@ describe('restarts.md', () => {
 
   test('a repeated create reports that the object exists', async () => {
     const { server, printed } = await start()
-    const create = sampleWith('docs/client/restarts.md', 'It may exist')
+    const create = sampleWith('docs/client/writes.md', 'It may exist')
     server.control.disruptNext({ effect: 'now', status: 504, match: { verb: 'create' } })
     expectWarning('It may exist')
     await importSample(create)
@@ -32,7 +32,7 @@ describe('restarts.md', () => {
       return new Response('', { status: 502 })
     }
     server.control.failNext(loseResponse, { verb: 'delete' })
-    await expect(importSample(sampleWith('docs/client/restarts.md', 'http.delete'))).rejects.toThrow('409')
+    await expect(importSample(sampleWith('docs/client/writes.md', 'http.delete'))).rejects.toThrow('409')
     expect(await names('configmaps')).toContain('report-42')
   })
 })

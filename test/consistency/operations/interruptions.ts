@@ -7,7 +7,7 @@ export interface Interruption {
   readonly name: string
   /**
    * How long each kind of failure lasts, in milliseconds from the interruption's start. An operation must retry for
-   * that long to succeed. The keys are the columns of the table in docs/reference/retry-rules.md.
+   * that long to succeed. The keys are the columns of the table in docs/reference/session.md.
    */
   readonly needs: { readonly outage?: number; readonly throttling?: number; readonly startUp?: number }
   /** @param count the number of requests that have failed so far */

@@ -1,4 +1,4 @@
-// Reads the table of each operation's retries in docs/reference/retry-rules.md.
+// Reads the table of each operation's retries in docs/reference/session.md.
 import { readFileSync } from 'node:fs'
 import { readTable } from '../../../scripts/packaging/markdown.ts'
 
@@ -9,14 +9,14 @@ export interface Cell {
   readonly option: 'timeoutMs' | 'waitForServerMs' | undefined
 }
 
-const page = readFileSync(new URL('../../../docs/reference/retry-rules.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../../docs/reference/session.md', import.meta.url), 'utf8')
 
 function parseCell(cell: string): Cell {
   if (cell === 'Until stopped') return { defaultMs: Infinity, option: undefined }
   // The text above the table says that its 60 seconds are the default of this option.
   if (cell === '60 s') return { defaultMs: 60_000, option: 'waitForServerMs' }
   const match = /^(\d+) s(, or `timeoutMs`)?$/.exec(cell)
-  if (!match) throw new Error(`Cannot read the cell "${cell}" in docs/reference/retry-rules.md`)
+  if (!match) throw new Error(`Cannot read the cell "${cell}" in docs/reference/session.md`)
   return { defaultMs: Number(match[1]) * 1000, option: match[2] ? 'timeoutMs' : undefined }
 }
 

@@ -3,7 +3,7 @@ import { FreshReadSession, type SessionOptions } from '@freshread/client'
 import type { AxiosError } from 'axios'
 import axiosRetry, { type IAxiosRetryConfig, exponentialDelay, isNetworkOrIdempotentRequestError } from 'axios-retry'
 import { type Client, type Target, axiosFor, connectTo, overAxios, overClientNode, overKubeClient } from './clients.ts'
-import { createOnceWithKubeClient } from './create-once.ts'
+import { createOnce } from './create-once.ts'
 
 export interface Contender {
   readonly client: Client
@@ -18,7 +18,7 @@ export interface Contender {
 }
 
 export const FRESHREAD = 'FreshRead'
-/** The same session, whose creates follow the recipe in docs/client/restarts.md. */
+/** The same session, whose creates follow the recipe in docs/client/writes.md. */
 export const WITH_RECIPE = 'FreshRead, createOnce'
 
 export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>> = {
@@ -48,7 +48,7 @@ function withRecipe(target: Target): Contender {
     const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
     return (message) => {
       if (message.method !== 'POST') return send(message)
-      return createOnceWithKubeClient(configMaps, { ...message.body, metadata: { name: `new-${crypto.randomUUID()}` } })
+      return createOnce(configMaps, { ...message.body, metadata: { name: `new-${crypto.randomUUID()}` } })
     }
   })
 }

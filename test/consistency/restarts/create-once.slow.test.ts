@@ -6,28 +6,25 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runUntilSettled } from '../stalls/servers.ts'
 import { axiosOf } from '../wiring/senders.ts'
-import { pathOf } from './clients.ts'
-import { createOnceWithAxios, createOnceWithKubeClient } from './create-once.ts'
+import { createOnce } from './create-once.ts'
 
 const baseURL = 'http://kube.test'
 const match = { verb: 'create' }
 
-describe.each(['axios', 'KubeClient'])('createOnce with %s', (client) => {
+describe.each(['axios', 'fetch'])('createOnce through %s', (transport) => {
   function start() {
     const clock = new FakeClock(0)
     const server = createKubeServer({ clock })
     /** Each caller has its own session, as another process would. */
     function create(object: KubeObject, options?: object, namespace = '') {
       const session = new FreshReadSession({ clock, random: () => 0.5, warn() {} })
-      if (client === 'axios') {
-        const http = axiosOf({ baseURL, fetch: server.fetch, clock })
-        http.defaults.validateStatus = () => true
-        attachFreshRead(http, session)
-        return createOnceWithAxios(http, pathOf(), object, options)
-      }
+      const axios = axiosOf({ baseURL, fetch: server.fetch, clock })
+      attachFreshRead(axios, session)
+      const kube = new KubeClient(
+        transport === 'axios' ? { axios, session } : { baseURL, fetch: server.fetch, session },
+      )
       // A client for all namespaces takes the namespace from the object.
-      const configMaps = new KubeClient({ baseURL, fetch: server.fetch, session }).resource('v1', 'configmaps')
-      return createOnceWithKubeClient(configMaps.in(namespace), object, options)
+      return createOnce(kube.resource('v1', 'configmaps').in(namespace), object, options)
     }
     const run = <T>(call: Promise<T>) => runUntilSettled(clock, call)
     return { server, create, run, [Symbol.asyncDispose]: () => server.close() }

@@ -1,4 +1,4 @@
-// Defines the calls that the restart tests send, and checks their results against docs/client/restarts.md. Each write
+// Defines the calls that the restart tests send, and checks their results against docs/client/retries.md. Each write
 // stores its call's ID and a count, so the stored objects show how often it was applied.
 import { mayHaveBeenApplied } from '@freshread/client'
 import type { Client, ConfigMap } from './clients.ts'

@@ -52,6 +52,11 @@ export async function asSeveralWrites<T>(writes: Promise<T>): Promise<T> {
  *   if (mayHaveBeenApplied(error)) console.log('It may exist. Retry with the same name.')
  * }
  * ```
+ * @remarks
+ * It is true for any error of `kube.apply`, because other objects may have been applied.
+ *
+ * Do not share a write's signal with a request that bypasses FreshRead. Both would get the same error, so the result
+ * could be wrong for that request.
  */
 export function mayHaveBeenApplied(error: unknown): boolean {
   // fetch wraps the error of an undici interceptor.
