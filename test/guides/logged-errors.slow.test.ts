@@ -48,6 +48,13 @@ test.each<[string, (control: KubeServer['control']) => unknown, AxiosRequestConf
   expect(mayHaveBeenApplied(error)).toBe(isInDoubt)
 })
 
+test("a response's config and request have no secret in a log", async () => {
+  const { create, logsOf } = await start()
+  const { config, request } = await create()
+
+  expect(logsOf({ config, request })).not.toContain('hunter')
+})
+
 test('retries and error guards keep working', async () => {
   const { server, session, create } = await start()
   server.control.failNext({ status: 429, retryAfterSeconds: 1 })

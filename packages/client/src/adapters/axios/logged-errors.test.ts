@@ -52,6 +52,26 @@ describe.each(['http', 'fetch'])("with axios's %s adapter", (adapter) => {
     expect(inspect(error)).toContain(PODS)
   })
 
+  it('error.request prints no credential after an error status', async () => {
+    server.replies.push(reply(403))
+    const { request } = await start().fail()
+    expect(inspect(request, { depth: null })).not.toContain('hunter')
+    expect(JSON.stringify({ request })).toContain(PODS)
+  })
+
+  it('error.request prints no credential after a timeout', async () => {
+    server.replies.push(() => {})
+    const { request } = await start().fail({ timeout: 20 })
+    expect(inspect(request, { depth: null })).not.toContain('hunter')
+    expect(JSON.stringify({ request })).toContain(PODS)
+  })
+
+  it('a successful response prints no credential', async () => {
+    const response = await start().http.get(PODS)
+    expect(inspect(response, { depth: null })).not.toContain('hunter')
+    expect(JSON.stringify(response)).not.toContain('hunter')
+  })
+
   it('a request that is already aborted prints no credential or body', async () => {
     const error = await start().fail({ signal: AbortSignal.abort() })
     expect(inspect(error, { depth: null }) + JSON.stringify(error)).not.toContain('hunter')

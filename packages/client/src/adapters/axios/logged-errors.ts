@@ -11,9 +11,20 @@ const NO_ADAPTER = 'none in a summary; resend the config itself'
 
 /** Makes `JSON.stringify` and `util.inspect` print a summary of the config, whenever `isDue` returns a truthy value. */
 export function summarizeInLogs(config: Config, isDue: () => unknown = () => true): void {
-  const value = (): object => (isDue() ? { ...summarizeConfig(fieldsOf(config)), adapter: NO_ADAPTER } : config)
+  printAs(config, () => (isDue() ? { ...summarizeConfig(fieldsOf(config)), adapter: NO_ADAPTER } : config))
+}
+
+/** Makes the transport's `request` of a response or error print as the summary of its config. */
+export function summarizeRequest(config: Config, owner: unknown): void {
+  const { request } = fieldsOf(owner)
+  // A custom adapter can return any value, even the config itself.
+  if (!request || typeof request !== 'object' || 'toJSON' in request) return
+  printAs(request, () => summarizeConfig(fieldsOf(config)))
+}
+
+function printAs(target: object, value: () => object): void {
   for (const key of PRINTERS)
-    Reflect.defineProperty(config, key, { value, enumerable: false, configurable: true, writable: true })
+    Reflect.defineProperty(target, key, { value, enumerable: false, configurable: true, writable: true })
 }
 
 /** Hides the rest of a failed request. Node prints an uncaught error without asking for a summary, but skips getters. */
@@ -24,6 +35,7 @@ export function hideFailedRequest(config: Config, error: unknown): void {
     if (value !== summary[key]) tryRead(() => hideFromLogs(config, key as keyof Config, true))
   }
   for (const owner of [error, fieldsOf(error).response]) {
+    summarizeRequest(config, owner)
     if (fieldsOf(owner).request) tryRead(() => hideFromLogs(owner as { request: unknown }, 'request'))
   }
 }
