@@ -16,6 +16,12 @@ const MAX_PATHS_IN_MESSAGE = 10
  * ```ts
  * if (error instanceof EditConflictError) console.log(error.paths.map((path) => path.join('.')))
  * ```
+ * @remarks
+ * Changes conflict if both sides changed, created, renamed or replaced the same thing differently. They also conflict if
+ * one side removed what the other changed, or if their orders of a list disagree.
+ *
+ * Saving an edit twice changes nothing. The second save can report a conflict if the server has rewritten the user's
+ * value, such as `cpu: 1` to `"1"`, or has omitted a `false`.
  */
 export class EditConflictError<T = KubeObject> extends Error {
   /** Also accepts instances from other copies of this package. */
@@ -35,6 +41,12 @@ export class EditConflictError<T = KubeObject> extends Error {
   /**
    * The current object with the user's changes. Saving it overwrites the whole current value at each of `paths`. A list
    * without unique names is one value, so that can undo a change to an item that the user did not touch.
+   *
+   * Every member that the user did not change has its current value, so the object may not be valid yet. If a colleague
+   * has removed a container, only the user's changes to it return. If both have given a volume a new source, it has both.
+   *
+   * Printing it drops the comments and layout of a user's YAML. To keep them, leave the text alone, and offer a button
+   * that saves `mergeEdit(error.current, error.merged, current)`.
    */
   readonly merged: T
 
