@@ -58,6 +58,7 @@ describe('zod', () => {
     ['a record of anything', z.record(z.string(), z.any()), { type: 'object', ...PRESERVE }],
     ['a loose object', z.looseObject({}), { type: 'object', ...PRESERVE }],
     ['a strict object', z.strictObject({}), { type: 'object' }],
+    ['an object without fields', z.object({}), { type: 'object' }],
     ['any value', z.unknown(), { ...PRESERVE, nullable: true }],
     ['a URL with a pattern', z.url().regex(/^https:/), { ...STRING, format: 'uri', pattern: '^https:' }],
     ['a hostname', z.hostname(), { ...STRING, format: 'hostname' }],
@@ -267,6 +268,28 @@ describe('valibot', () => {
 })
 
 describe('another library', () => {
+  // ArkType describes `'object'` in this way.
+  const anyObject = { type: 'object', properties: {} }
+
+  test.each<[string, JsonNode, object]>([
+    ['keeps the keys of an object without fields', anyObject, { type: 'object', ...PRESERVE }],
+    ['keeps the keys of an object without `properties`', { type: 'object' }, { type: 'object', ...PRESERVE }],
+    [
+      'keeps the keys of a nullable object without fields',
+      { anyOf: [anyObject, { type: 'null' }] },
+      { type: 'object', nullable: true, ...PRESERVE },
+    ],
+    ['prunes a closed object', { ...anyObject, additionalProperties: false }, { type: 'object' }],
+    [
+      'prunes an object that gets fields from an intersection',
+      { allOf: [anyObject, { type: 'object', properties: { b: STRING } }] },
+      { type: 'object', properties: { b: STRING } },
+    ],
+  ])('%s', (_title, a, expected) => {
+    const { properties } = structuralSchema(handWritten({ type: 'object', properties: { a } }), 'spec')
+    expect(properties).toEqual({ a: expected })
+  })
+
   const object = (a: JsonNode) => ({ type: 'object', properties: { a } })
 
   test('converts its input schema', () => {

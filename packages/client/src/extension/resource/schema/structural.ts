@@ -10,7 +10,7 @@ import { deepEqual } from '@freshread/core/apiserver'
 import { suggest } from '../../../lib/validate.ts'
 import { validateCelRules } from '../options.ts'
 import { finish } from './finish.ts'
-import { TRANSFORM, UNSUPPORTED } from './libraries.ts'
+import { LIBRARY_OPTIONS, TRANSFORM, UNSUPPORTED } from './libraries.ts'
 import {
   DOCUMENTATION,
   type JsonNode,
@@ -66,12 +66,16 @@ interface Part {
 interface Place {
   readonly root: JsonNode
   readonly path: string
+  /** Whether an object without fields may hold any keys. In zod and valibot, parsing removes those keys. */
+  readonly isEmptyObjectOpen: boolean
 }
 
 /** Converts a library's schema to a CRD's structural schema. `path` names the schema in error messages. */
 export function structuralSchema(schema: StandardJSONSchema, path: string): Node {
   const { input, output } = readSchema(schema, path)
-  const convertRoot = (root: JsonNode): Node => convert([{ node: root, refs: ['#'] }], { root, path })
+  const isEmptyObjectOpen = !LIBRARY_OPTIONS.has(schema['~standard'].vendor)
+  const convertRoot = (root: JsonNode): Node =>
+    convert([{ node: root, refs: ['#'] }], { root, path, isEmptyObjectOpen })
   const written = convertRoot(input)
   if (output) checkSameTypes(written, convertRoot(output), path)
   return finish(written, path)
@@ -222,8 +226,8 @@ function childrenOf(parts: readonly Part[], select: (node: JsonNode) => unknown)
   })
 }
 
-function below({ root, path }: Place, step: string): Place {
-  return { root, path: path + step }
+function below(place: Place, step: string): Place {
+  return { ...place, path: place.path + step }
 }
 
 function convertObject(parts: readonly Part[], place: Place): Node {
@@ -247,7 +251,8 @@ function convertObject(parts: readonly Part[], place: Place): Node {
   if (keys || parts.some(({ node }) => node['additionalProperties'] === false)) {
     return { ...object, additionalProperties: false }
   }
-  if (rest.length === 0) return object
+  // Without fields, the server would prune every key, such as those of ArkType's `'object'`.
+  if (rest.length === 0) return names.size === 0 && place.isEmptyObjectOpen ? { ...object, [PRESERVE]: true } : object
   const values = convert(rest, below(place, '.*'))
   if (isEmpty(omit(values, [PRESERVE, 'nullable']))) return { ...object, [PRESERVE]: true }
   if (names.size > 0) {
