@@ -1,6 +1,7 @@
 // Runs the manual's recipes that use `readinessOf`.
 import { expect, it, onTestFinished } from 'vitest'
-import { KubeCache, KubeClient, type KubeObject } from '../../packages/client/src/index.ts'
+import { waitForPods } from '../../examples/cluster/wait-for-pods.ts'
+import { KubeCache, KubeClient } from '../../packages/client/src/index.ts'
 import { createKubeServer } from '../../packages/mock-server/src/index.ts'
 import { samplesOf } from '../../scripts/samples.ts'
 import { allowWarning } from '../setup/warnings.ts'
@@ -23,8 +24,6 @@ const labels = { app: 'web' }
 const containers = (image: string, command = ['sleep', '1000']) => [{ name: 'c', image, command }]
 
 it('waitForPods counts only live, ready pods', async () => {
-  type WaitForPods = (kube: KubeClient, selector: string, count: number, signal: AbortSignal) => Promise<KubeObject[]>
-  const waitForPods = await recipe<WaitForPods>('docs/client/pods.md', 'waitForPods')
   const { server, kube } = start()
   const pods = kube.resource('v1', 'pods', { namespace: 'default' })
   const create = (name: string, spec: object) => pods.create({ metadata: { name, labels }, spec } as never)

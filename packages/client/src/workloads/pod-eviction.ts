@@ -6,6 +6,9 @@ import { type DeleteOptions, splitDeleteOptions } from '../api/resource/resource
 /**
  * Starts a pod's graceful deletion, if its PodDisruptionBudgets allow it.
  *
+ * While a new or changed budget is unprocessed, the server asks for a retry after ten seconds, and the call follows
+ * that. A later delete of that pod through the same session waits behind those retries.
+ *
  * @throws KubeError with code 429 if a budget forbids it. That response is retried only while the budget is unprocessed
  *
  * @example

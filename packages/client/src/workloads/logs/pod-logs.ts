@@ -108,6 +108,7 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  *
  * If the node cuts a log stream short, the API server still ends it normally. To detect this, the loop reads the pod
  * and the log's last lines at the end, and warns if it cannot. The check is skipped with `previous` or `limitBytes`.
+ * It compares timestamps, so the request has `timestamps=true`. Your lines have them only if you pass that option.
  *
  * @throws a network error if the connection is lost, or an error with the code `ERR_STREAM_INTERRUPTED` in these cases:
  * - The container is still running 5 s after the stream ended (30 s if its node does not respond).
