@@ -144,9 +144,10 @@ export interface OperatorOptions {
    * replicas differ in `retryPeriodMs` by a factor of three or more, shards may move back and forth.
    *
    * From Kubernetes 1.38, a lagging watch cache delays the election's requests, so `renewDeadlineMs: 5000` does not
-   * survive a lag of four seconds. Under a frozen cache, an operator with the default times keeps its Lease, but a change
-   * can wait over half a minute. With the alpha gate `ConsistentListFromCacheSkipTimeoutFallback`, it loses the Lease.
-   * While a controller waits for a lagging cache, the operator keeps renewing its Lease, and passes its liveness probe.
+   * survive a lag of four seconds. Under a frozen cache, an operator with the default times keeps its Lease, but a
+   * change can wait over half a minute. With the alpha gate `ConsistentListFromCacheSkipTimeoutFallback`, it loses the
+   * Lease. While a controller waits for a lagging cache, the operator keeps renewing its Lease, and passes its liveness
+   * probe.
    *
    * `false` is for development: this process uses no Lease, ignores `shards`, and starts all the work immediately.
    */
