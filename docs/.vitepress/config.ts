@@ -38,8 +38,7 @@ export default defineConfig({
   },
   transformPageData({ relativePath, frontmatter }) {
     // The sidebar has only the index of these pages, so its next page would be the manual's first.
-    if (relativePath.startsWith('design/'))
-      return { frontmatter: { ...frontmatter, prev: false, next: false } }
+    if (relativePath.startsWith('design/')) return { frontmatter: { ...frontmatter, prev: false, next: false } }
     if (!relativePath.startsWith('api-reference/')) return
     // The reference has no reading order.
     return { frontmatter: { ...frontmatter, pageClass: 'api-reference', prev: false, next: false } }

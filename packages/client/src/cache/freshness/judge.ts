@@ -78,7 +78,7 @@ interface SelectorDifference {
 
 const MAX_READ_SCOPES = 1000
 
-/** Decides whether a store reflects a fact, without a request. docs/internals/view-reads.md defines the terms. */
+/** Decides whether a store reflects a fact, without a request. design/internals/view-reads.md defines the terms. */
 export class Judge {
   /** The namespace and name that the store is limited to. */
   readonly subject: Subject

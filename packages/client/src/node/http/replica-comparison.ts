@@ -1,5 +1,5 @@
 // A TCP balancer hides the server's replicas, so the only way to compare two is to send the same read to both.
-// docs/decisions/stalled-replicas.md lists the simpler rules that did harm.
+// design/decisions/stalled-replicas.md lists the simpler rules that did harm.
 //
 // A comparison never keeps the process alive, because the program has not asked for it.
 import type { Socket } from 'node:net'

@@ -2,7 +2,7 @@
  * Fails a page's requests for a mock server once MSW has stopped. Until then, the wrappers here pass every request on,
  * because they run before the service worker, and cannot know whether a handler will respond.
  *
- * Handlers receive no event when their worker stops. See docs/decisions/msw-internals.md for the signs that are used.
+ * Handlers receive no event when their worker stops. See design/decisions/msw-internals.md for the signs that are used.
  */
 import { toHttpUrl } from '../websocket.ts'
 import { withoutQuery } from '../without-query.ts'

@@ -4,7 +4,7 @@
 //
 // The retry therefore asks for the named version. It is still consistent, because the server read that version after
 // the call began. Unlike a pin, the version belongs to one read, and the session never records it. See
-// docs/decisions/consistent-retry.md.
+// design/decisions/consistent-retry.md.
 import { type Instant, instantNow } from '../../../lib/instant.ts'
 import { headerValue } from '../../../protocol/headers.ts'
 import { isObjectRead, withResourceVersion } from '../../../protocol/request-path.ts'

@@ -1,5 +1,5 @@
 // Detects whether MSW has listened in this process. Handlers receive no event for that, and a request can escape before
-// any has reached them. See docs/decisions/msw-internals.md.
+// any has reached them. See design/decisions/msw-internals.md.
 
 /** While msw 2 listens, its batch of interceptors is a global under a symbol with one of these names. nock's has another. */
 const MSW_2_BATCHES = ['setup-server', 'interceptor-source'] as const
