@@ -32,7 +32,12 @@ describe('options', () => {
 
 it.each([
   ['pinTimeoutMs', "use fallback: 'unpin'"],
-  ['resilient', 'the options are'],
+  ['resilient', 'remove it'],
+  ['orderWrites', 'remove it'],
+  ['rv0', 'remove it'],
+  ['unpinned', 'remove it'],
+  ['waitForVersion', 'remove it'],
+  ['deadlineMs', 'use maxWaitMs'],
 ])('suggests no option with another meaning for %s', (name, remedy) => {
   expect(() => new FreshReadSession({ [name]: 250 })).toThrow(remedy)
 })
