@@ -16,7 +16,10 @@ async function deleteDeployment() {
 
 it('waitForRollout rejects an object that is being deleted', async () => {
   const { deployments, run } = await deleteDeployment()
-  await expect(run(waitForRollout(deployments, 'a'))).rejects.toMatchObject({ code: 'ERR_OBJECT_DELETED' })
+  await expect(run(waitForRollout(deployments, 'a'))).rejects.toMatchObject({
+    code: 'ERR_OBJECT_DELETED',
+    message: expect.stringContaining('call waitForDeletion'),
+  })
 })
 
 it('waitForCondition waits for the replacement of an object that is being deleted', async () => {
