@@ -17,6 +17,7 @@ it.each(['use', 'resetHandlers'] as const)(
   async (method) => {
     const server = await start({ handlers: [own] })
     expect(() => server[method]({ once: true } as never)).toThrow(`${method}: handlers[0] must be an MSW handler`)
+    expect(() => server[method]({} as never)).toThrow('wrap it in an arrow function')
     expect(() => server[method]([own] as never)).toThrow('got an array; spread it')
     expect(await fetch(`${baseUrl}/own`)).toHaveProperty('status', 200)
   },
