@@ -296,7 +296,9 @@ describe('on a stub', () => {
   it('does not retry an object that a later document has replaced', async () => {
     const rejections = [undeclared()]
     const { apply } = start({ write: () => rejections.shift() ?? Response.json(WIDGET) })
-    const { error } = await apply([crdOf(), WIDGET, { ...WIDGET, spec: { size: 2 } }])
+    // Only a hook may replace an earlier document's fields.
+    const metadata = { ...WIDGET.metadata, annotations: { 'helm.sh/hook': 'post-install' } }
+    const { error } = await apply([crdOf(), WIDGET, { ...WIDGET, metadata, spec: { size: 2 } }])
     expect(error).toMatchObject({ failures: [{ position: 2 }] })
   })
 

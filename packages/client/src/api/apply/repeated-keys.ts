@@ -28,7 +28,8 @@ export function describeRepeat({ key, line }: RepeatedKey, text: string): string
   return `line ${line} repeats ${mentionsSecret(text) ? 'a key' : `the key ${quoted(key)}`}; ${remedy}, or remove one`
 }
 
-function contains(whole: unknown, part: unknown): boolean {
+/** Whether `whole` has every field and list item of `part`, with the same value. */
+export function contains(whole: unknown, part: unknown): boolean {
   if (Array.isArray(part)) {
     if (!Array.isArray(whole)) return false
     // The list may have further items anywhere, but must keep the order.
@@ -40,5 +41,5 @@ function contains(whole: unknown, part: unknown): boolean {
     return isRecord(whole) && Object.entries(part).every(([key, value]) => contains(Reflect.get(whole, key), value))
   }
   // Only the values that remain in the document have been converted from bigints.
-  return part === null || whole === (typeof part === 'bigint' ? Number(part) : part)
+  return (part ?? null) === null || whole === (typeof part === 'bigint' ? Number(part) : part)
 }
