@@ -58,3 +58,27 @@ describe.each<[string, Call]>([
 it.each<Call>([apply, diff])("the option may place only an ApplySet's parent (%#)", async (call) => {
   expect(await warningsOf(call, [elsewhere], { ...chosen, prune: { applySet: 'shop' } })).toEqual([])
 })
+
+describe('on a client from with({ namespace })', () => {
+  it('deleteManifests throws if every object overrides that namespace', async () => {
+    const { kube, failure, writes } = setUpDeployment()
+    const { message } = await failure(deleteManifests(kube.with({ namespace: 'staging' }), [elsewhere]))
+    expect(message).toMatch(/the namespace "staging".*ConfigMap kube-public\/a.*pass namespace: 'kube-public'/)
+    expect(writes()).toEqual([])
+  })
+
+  it.each([
+    ["the option names the objects' namespace", 'staging', [elsewhere], { namespace: 'kube-public' }],
+    ['an object is in that namespace', 'default', [elsewhere, configMap('b')], {}],
+    ['the client covers all namespaces', '', [elsewhere], {}],
+  ])('deleteManifests deletes if %s', async (_, name, input, options) => {
+    const { kube, run } = setUpDeployment()
+    await run(apply(kube, input, {}))
+    expect(await run(deleteManifests(kube.with({ namespace: name }), input, options))).toHaveLength(input.length)
+  })
+
+  it('apply accepts objects of another namespace', async () => {
+    const { kube, run } = setUpDeployment()
+    expect(await run(apply(kube.with({ namespace: 'staging' }), [elsewhere], {}))).toHaveLength(1)
+  })
+})
