@@ -24,9 +24,10 @@ export class NeededObjects {
    */
   async addForKept(kept: readonly KubeObject[], known: readonly KubeObject[]): Promise<void> {
     const byUid = indexByUid(known)
+    const volumes = known.filter((object) => groupKindOf(object) === 'PersistentVolume')
     for (const object of kept) {
       await this.#addOwners(object, describeObject(object), byUid, true)
-      const volume = known.find((each) => isVolumeOf(each, object))
+      const volume = volumes.find((each) => isVolumeOf(each, object))
       if (!volume) continue
       this.reasons.set(volume.metadata!.uid, `it is bound to ${describeObject(object)}`)
       await this.#addOwners(volume, describeObject(volume), byUid, true)
@@ -75,7 +76,7 @@ function indexByUid(objects: readonly KubeObject[]): ByUid {
 
 /** Whether a PersistentVolume is bound to a claim. During binding, only one of the two may name the other. */
 function isVolumeOf(volume: KubeObject, claim: KubeObject): boolean {
-  if (groupKindOf(volume) !== 'PersistentVolume' || groupKindOf(claim) !== 'PersistentVolumeClaim') return false
+  if (groupKindOf(claim) !== 'PersistentVolumeClaim') return false
   type Bound = { spec?: { volumeName?: string; claimRef?: { namespace?: string; name?: string } } }
   const { namespace, name } = (volume as Bound).spec?.claimRef ?? {}
   const { volumeName } = (claim as Bound).spec ?? {}
