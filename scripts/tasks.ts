@@ -116,6 +116,7 @@ export const groups: Readonly<Record<string, Group>> = {
       bursts: task('500 creates at once', benchmark('client/burst/main.ts')),
       edits: task('Lost and refused saves of an edit', benchmark('client/edits/main.ts')),
       deploys: task('Overlapping deploys, with and without a queue', benchmark('client/deploys.ts')),
+      manifests: task('The CPU time of applying and pruning', benchmark('client/manifests.ts')),
       requests: task(
         'The CPU time of a GET',
         benchmark('client/request/main.ts --only get --library axios'),
