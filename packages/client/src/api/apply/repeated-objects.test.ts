@@ -3,11 +3,9 @@ import { configMap, namespace, secret, setUpDeployment } from '../../../test/sup
 import { type KubeClient, type KubeObject, deleteManifests, diffManifests } from '../../index.ts'
 
 const options = { fieldManager: 'test' }
-const [X, XY, Y] = [{ x: '1' }, { x: '1', y: '2' }, { y: '2' }].map((data) => configMap('a', {}, data)) as [
-  KubeObject,
-  KubeObject,
-  KubeObject,
-]
+const X = configMap('a', {}, { x: '1' })
+const Y = configMap('a', {}, { y: '2' })
+const XY = configMap('a', {}, { x: '1', y: '2' })
 const hook = (key: string, phase: string, data: Record<string, string>): KubeObject =>
   configMap('a', { annotations: { [key]: phase } }, data)
 
