@@ -60,12 +60,15 @@ it.each<Call>([apply, diff])("the option may place only an ApplySet's parent (%#
 })
 
 describe('on a client from with({ namespace })', () => {
-  it('deleteManifests throws if every object overrides that namespace', async () => {
-    const { kube, failure, writes } = setUpDeployment()
-    const { message } = await failure(deleteManifests(kube.with({ namespace: 'staging' }), [elsewhere]))
-    expect(message).toMatch(/the namespace "staging".*ConfigMap kube-public\/a.*pass namespace: 'kube-public'/)
-    expect(writes()).toEqual([])
-  })
+  it.each([{}, { namespace: 'staging' }])(
+    'deleteManifests with %j throws if every object overrides that namespace',
+    async (options) => {
+      const { kube, failure, writes } = setUpDeployment()
+      const { message } = await failure(deleteManifests(kube.with({ namespace: 'staging' }), [elsewhere], options))
+      expect(message).toMatch(/the namespace "staging".*ConfigMap kube-public\/a.*pass namespace: 'kube-public'/)
+      expect(writes()).toEqual([])
+    },
+  )
 
   it.each([
     ["the option names the objects' namespace", 'staging', [elsewhere], { namespace: 'kube-public' }],

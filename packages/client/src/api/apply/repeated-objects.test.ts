@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { configMap, namespace, secret, setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
+import {
+  configMap,
+  namespace,
+  secret,
+  setUpDeployment,
+  widgetCrd,
+} from '../../../test/support/clusters/deploy-setup.ts'
 import { type KubeClient, type KubeObject, deleteManifests, diffManifests } from '../../index.ts'
 
 const options = { fieldManager: 'test' }
@@ -32,6 +38,10 @@ it.each([
   [
     'a repeat that omits empty fields',
     [{ ...namespace('x'), metadata: { name: 'x', labels: {} }, spec: {}, status: undefined }, namespace('x')],
+  ],
+  [
+    "a repeat that omits a CRD's generated status",
+    [{ ...widgetCrd(), status: { acceptedNames: { kind: '', plural: '' } } }, widgetCrd()],
   ],
   ['one name in two namespaces', [X, configMap('a', { namespace: 'kube-public' }, { y: '2' })]],
   ['one name in two kinds', [X, secret('a')]],
