@@ -58,7 +58,7 @@ test('the duplicated writes are as in performance.md', () => {
 
 test("the recipe's failures are as in performance.md", () => {
   const row = rowOf('Interruption', 'Kill mid-write, nginx')!
-  expect(/FreshRead fails (\d+) too/.exec(readme)![1]).toBe(row['FreshRead with createOnce'])
+  expect(/FreshRead fails (\d+)\./.exec(readme)![1]).toBe(row['FreshRead with createOnce'])
 })
 
 test('the cost of a session on axios is as in performance.md', () => {
@@ -73,9 +73,9 @@ test("the operators' ratios are as in performance.md", () => {
       const go = rows.slice(index).find((other) => other['Operator'] === 'Go')!
       return parseFloat(row[column]!) / parseFloat(go[column]!)
     })
-  expect(readme).toMatch(/over twice the CPU .* three to five times its memory/)
+  expect(readme).toMatch(/over twice the CPU .* two to five times its memory/)
   expect(new Set(ratios('CPU').map(Math.floor))).toEqual(new Set([2]))
-  expect(Math.round(Math.min(...ratios('Peak memory')))).toBe(3)
+  expect(Math.round(Math.min(...ratios('Peak memory')))).toBe(2)
   expect(Math.round(Math.max(...ratios('Peak memory')))).toBe(5)
 })
 
