@@ -77,8 +77,9 @@ func controllerUIDs(object client.Object) []string {
 
 func (r reconciler) createChild(ctx context.Context, website *Website) error {
 	child := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: website.Name, Namespace: website.Namespace},
-		Data:       map[string]string{"image": website.Spec.Image},
+		Name:      website.Name,
+		Namespace: website.Namespace,
+		Data:      map[string]string{"image": website.Spec.Image},
 	}
 	if *indexed {
 		child.Name, child.GenerateName = "", website.Name+"-"
