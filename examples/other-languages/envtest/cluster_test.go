@@ -31,7 +31,7 @@ func TestStaleCache(t *testing.T) {
 	}
 
 	control("freeze")
-	must(t, cluster.Create(t.Context(), &core.ConfigMap{ObjectMeta: meta.ObjectMeta{Name: "settings", Namespace: "default"}}))
+	must(t, cluster.Create(t.Context(), &core.ConfigMap{Name: "settings", Namespace: "default"}))
 	if has(&client.ListOptions{Raw: &meta.ListOptions{ResourceVersion: "0"}}) {
 		t.Error("the cache has it though it stands still")
 	}

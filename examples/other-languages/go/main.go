@@ -28,7 +28,7 @@ func main() {
 	}
 
 	control("freeze")
-	_, err = maps.Create(ctx, &core.ConfigMap{ObjectMeta: meta.ObjectMeta{Name: "settings"}}, meta.CreateOptions{})
+	_, err = maps.Create(ctx, &core.ConfigMap{Name: "settings"}, meta.CreateOptions{})
 	must(err)
 	expect(!has(meta.ListOptions{ResourceVersion: "0"}), "the cache has it though it stands still")
 	_, err = maps.Get(ctx, "settings", meta.GetOptions{})

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"encoding/json"
 	"encoding/pem"
 	"net/http"
@@ -34,7 +33,7 @@ func guard(w http.ResponseWriter, r *http.Request) {
 }
 
 func TestGuard(t *testing.T) {
-	ctx := context.Background()
+	ctx := t.Context()
 	config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(
 		clientcmd.NewDefaultClientConfigLoadingRules(), nil).ClientConfig()
 	if err != nil {
@@ -44,11 +43,9 @@ func TestGuard(t *testing.T) {
 	webhook := httptest.NewTLSServer(http.HandlerFunc(guard))
 	defer webhook.Close()
 
-	none := registration.SideEffectClassNone
-	rule := registration.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"}}
 	_, err = client.AdmissionregistrationV1().ValidatingWebhookConfigurations().Create(ctx,
 		&registration.ValidatingWebhookConfiguration{
-			ObjectMeta: meta.ObjectMeta{Name: "guard"},
+			Name: "guard",
 			Webhooks: []registration.ValidatingWebhook{{
 				Name: "guard.example.com",
 				ClientConfig: registration.WebhookClientConfig{
@@ -56,9 +53,12 @@ func TestGuard(t *testing.T) {
 					CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: webhook.Certificate().Raw}),
 				},
 				Rules: []registration.RuleWithOperations{{
-					Operations: []registration.OperationType{registration.Create}, Rule: rule,
+					Operations:  []registration.OperationType{registration.Create},
+					APIGroups:   []string{""},
+					APIVersions: []string{"v1"},
+					Resources:   []string{"configmaps"},
 				}},
-				SideEffects:             &none,
+				SideEffects:             new(registration.SideEffectClassNone),
 				AdmissionReviewVersions: []string{"v1"},
 			}},
 		}, meta.CreateOptions{})
@@ -67,7 +67,7 @@ func TestGuard(t *testing.T) {
 	}
 
 	create := func(labels map[string]string) error {
-		settings := &core.ConfigMap{ObjectMeta: meta.ObjectMeta{GenerateName: "settings-", Labels: labels}}
+		settings := &core.ConfigMap{GenerateName: "settings-", Labels: labels}
 		_, err := client.CoreV1().ConfigMaps("default").Create(ctx, settings, meta.CreateOptions{})
 		return err
 	}

@@ -38,11 +38,11 @@ func main() {
 	if found("0") > 0 {
 		return
 	}
-	object := meta.ObjectMeta{Name: "web", Labels: map[string]string{"app": "web"}}
+	object := &core.ConfigMap{Name: "web", Labels: map[string]string{"app": "web"}}
 	if mode == "naive" {
 		object.Name, object.GenerateName = "", "web-"
 	}
-	if _, err = maps.Create(ctx, &core.ConfigMap{ObjectMeta: object}, meta.CreateOptions{}); !errors.IsAlreadyExists(err) {
+	if _, err = maps.Create(ctx, object, meta.CreateOptions{}); !errors.IsAlreadyExists(err) {
 		must(err)
 	}
 }
