@@ -1,3 +1,7 @@
+# /// script
+# requires-python = ">=3.15"
+# dependencies = ["kubernetes>=37.0.3"]
+# ///
 """Sees to it that there is one ConfigMap with a label. Told to `check`, it fails when there is not."""
 
 import sys

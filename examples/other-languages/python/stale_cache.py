@@ -1,3 +1,7 @@
+# /// script
+# requires-python = ">=3.15"
+# dependencies = ["kubernetes>=37.0.3"]
+# ///
 from kubernetes import client, config
 
 config.load_config()
