@@ -9,8 +9,8 @@ packages:
 # The two commands of the README work on any Node >= 20.19: pnpm installs what is
 # missing before it runs a script, and scripts/node/setup.js provides a Node for the tools.
 verifyDepsBeforeRun: install
-# Check the packages' `engines` against the oldest Node that scripts/node/link.js accepts, instead of the host's.
-nodeVersion: 24.15.0
+# Check the packages' `engines` against the Node that the scripts run on, instead of the host's.
+nodeVersion: 26.15.0
 # The client's tests use the server, which may use the client. No build needs another package's output.
 ignoreWorkspaceCycles: true
 allowBuilds:

@@ -1,8 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
-import { groupBy } from './scripts/packaging/node-20.ts'
-import { node20Plugin } from './test/setup/node-20-plugin.ts'
 import { SlowestFirstSequencer } from './test/setup/sequencer.ts'
 import { SLOW_CASES, filesWithSlowCases } from './test/support/slow-cases.ts'
 import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from './test/support/time-limits.ts'
@@ -43,8 +41,8 @@ const rules = [
   { name: 'suites', isolate: false, include: ['test/**/*.test.ts'] },
 ]
 
-// Node loads TypeScript faster than Vite's module runner, which also reads each import through a getter. Node 20 cannot.
-const native = process.features.typescript ? { experimental: { viteModuleRunner: false, nodeLoader: false } } : {}
+// Node loads TypeScript faster than Vite's module runner, which also reads each import through a getter.
+const native = { experimental: { viteModuleRunner: false, nodeLoader: false } }
 
 const projects = rules.map((rule, index) => ({
   ...rule,
@@ -70,11 +68,7 @@ function projectsOfRun(): typeof projects {
 // Workers, and the programs that tests start, then compile each file once.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/node')
 
-// vitest's reporter needs Map.groupBy to print a failure. Tests run in other processes, which do not get this polyfill.
-Map.groupBy ??= groupBy
-
 export default defineConfig({
-  plugins: 'withResolvers' in Promise ? [] : [node20Plugin],
   resolve: { conditions: [...conditions, 'module', 'import', 'default'] },
   ssr: {
     resolve: { conditions: [...conditions, 'module', 'node', 'import', 'default'], externalConditions: conditions },

@@ -10,7 +10,6 @@ updates:
       compatible: { update-types: [minor, patch] }
     ignore:
       # These aliases pin the old peer versions that the tests cover.
-      - dependency-name: '@node-20/node'
       - dependency-name: axios-0
       - dependency-name: axios-1.*
       - dependency-name: client-node-1

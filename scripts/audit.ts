@@ -3,7 +3,7 @@
 // for the advisories that affect a production dependency or a package in a tarball's SBOM.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import { describeShipped, type Advisory } from './packaging/advisories.ts'
 import { SBOM_FILE, type Sbom } from './packaging/sbom.ts'
 import { packageDirectory, PUBLIC_PACKAGES, ROOT } from './packaging/workspace.ts'
@@ -21,7 +21,7 @@ else {
 
 function fetchAdvisories(): Advisory[] {
   // The exit code is 1 for any advisory, so only the output shows whether the audit ran.
-  const { stdout, error } = spawn.sync('pnpm', ['audit', '--json', ...process.argv.slice(2)], {
+  const { stdout, error } = spawnSync('pnpm', ['audit', '--json', ...process.argv.slice(2)], {
     cwd: ROOT,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import { ROOT } from './packaging/workspace.ts'
 import { groups, type Task } from './tasks.ts'
 
@@ -52,7 +52,7 @@ function runTask({ commands, needsBuild }: Task, extra: readonly string[]): void
 }
 
 function run([command = '', ...args]: readonly string[]): void {
-  const { status, signal, error } = spawn.sync(command, args, { cwd: ROOT, stdio: 'inherit' })
+  const { status, signal, error } = spawnSync(command, args, { cwd: ROOT, stdio: 'inherit' })
   if (status === 0) return
   console.error(`FAILED: ${[command, ...args].join(' ')} (${error?.message ?? signal ?? `exit code ${status}`})`)
   process.exit(status ?? 1)

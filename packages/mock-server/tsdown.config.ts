@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import { defineConfig } from 'tsdown'
 import { dataAsText } from '../../scripts/data-as-text.ts'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
@@ -8,8 +7,6 @@ import { nameableTypes } from '../../scripts/packaging/nameable-types.ts'
 import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
-
-const node20 = join(import.meta.dirname, '../../scripts/packaging/node-20.ts')
 
 const entry = buildEntries(readManifest(import.meta.dirname))
 
@@ -26,9 +23,6 @@ const esm = defineConfig({
   fixedExtension: true,
   // Matches package names and `node:` modules, but not a Windows path such as `c:\src`.
   deps: { neverBundle: [/^[a-z@][^:]/] },
-  inputOptions: {
-    transform: { inject: { 'Map.groupBy': [node20, 'groupBy'], 'Promise.withResolvers': [node20, 'withResolvers'] } },
-  },
   plugins: [
     dataAsText,
     inlinedLicenses,

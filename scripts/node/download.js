@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import { unpackTar } from 'modern-tar'
 
 /** @type {string} */
@@ -58,7 +58,7 @@ export async function downloadNode({ spec, integrity }, root) {
  */
 function fetchTarball(spec, root, destination) {
   const flags = ['--ignore-scripts', '--dry-run=false', '--loglevel=error', '--pack-destination', destination]
-  const { status, error, stderr } = spawn.sync('npm', ['pack', spec, ...flags], { cwd: root, encoding: 'utf8' })
+  const { status, error, stderr } = spawnSync('npm', ['pack', spec, ...flags], { cwd: root, encoding: 'utf8' })
   const [file] = readdirSync(destination)
   if (status !== 0 || file === undefined)
     throw new Error(`npm pack ${spec} failed:\n${error?.message ?? stderr.trim()}`)

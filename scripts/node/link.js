@@ -8,8 +8,7 @@ import { EXECUTABLE, downloadNode } from './download.js'
 
 /** @typedef {{ readonly path: string, readonly version: string }} Runtime */
 
-/** The versions that the `engines` of all development tools allow. Keep `isSupported()` in step. */
-const SUPPORTED = 'Node 24 (from 24.15), or 26 or later'
+const OLDEST_MAJOR = 26
 
 /**
  * Links node_modules/.bin/node to the host's Node if that is supported, and otherwise to a verified download.
@@ -32,8 +31,7 @@ export async function linkNode(root, fallbacks) {
  * @returns {boolean}
  */
 function isSupported(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  return (major === 24 && minor >= 15) || major >= 26
+  return Number.parseInt(version) >= OLDEST_MAJOR
 }
 
 /**
@@ -64,7 +62,7 @@ async function fallBack(root, fallbacks, host) {
     return inspect(await downloadNode(selectBuild(fallbacks), root))
   } catch (cause) {
     const lines = [
-      `FreshRead's tools need ${SUPPORTED}, but ${host ? `${host.path} is ${host.version}` : 'PATH has no Node'}.`,
+      `FreshRead needs Node ${OLDEST_MAJOR} or later, but ${host ? `${host.path} is ${host.version}` : 'PATH has no Node'}.`,
       `Cannot use a downloaded Node instead: ${/** @type {Error} */ (cause).message}`,
       'Put a supported Node on PATH, and run the command again.',
     ]

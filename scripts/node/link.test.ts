@@ -42,14 +42,14 @@ async function publish(body: string, name = 'node'): Promise<Builds> {
   const tarball = gzipSync(await packTar([{ header: { name: `package/bin/${name}`, size: body.length }, body }]))
   writeFileSync(join(root, 'node.tgz'), tarball)
   const integrity = `sha512-${createHash('sha512').update(tarball).digest('base64')}`
-  return { [currentPlatform()]: { spec: 'fake-node@24.99.0', integrity } }
+  return { [currentPlatform()]: { spec: 'fake-node@26.99.0', integrity } }
 }
 
 beforeEach(async () => {
   allowWarning('Downloading fake-node')
   root = realpathSync(mkdtempSync(join(tmpdir(), 'freshread node ')))
   writeProgram('npm/npm', '#!/bin/sh\nfor last; do :; done\n/bin/cp node.tgz "$last"')
-  builds = await publish(fakeNode('24.99.0'))
+  builds = await publish(fakeNode('26.99.0'))
   vi.stubEnv('FRESHREAD_NO_NODE_FALLBACK', '')
   useHost('20.19.0')
   return () => {
@@ -58,16 +58,16 @@ beforeEach(async () => {
   }
 })
 
-it.each(['24.15.0', '26.0.0'])("uses the host's Node %s", async (version) => {
+it.each(['26.0.0', '27.1.0'])("uses the host's Node %s", async (version) => {
   useHost(version)
   await linkNode(root, {})
   expect(linkedVersion()).toBe(version)
 })
 
-it.each(['20.19.0', '22.22.0', '24.14.1', '25.9.0'])('downloads a Node if the host has %s', async (version) => {
+it.each(['20.19.0', '22.22.0', '24.21.0', '25.9.0'])('downloads a Node if the host has %s', async (version) => {
   useHost(version)
   await linkNode(root, builds)
-  expect(linkedVersion()).toBe('24.99.0')
+  expect(linkedVersion()).toBe('26.99.0')
 })
 
 it('follows an upgrade of the host, and reuses the download after that Node is removed', async () => {
@@ -79,12 +79,12 @@ it('follows an upgrade of the host, and reuses the download after that Node is r
   for (const name of ['26.0.0', 'npm']) rmSync(join(root, name), { recursive: true })
   useHost('20.19.0')
   await linkNode(root, builds)
-  expect(linkedVersion()).toBe('24.99.0')
+  expect(linkedVersion()).toBe('26.99.0')
 })
 
 it('copies the executable on Windows', async () => {
   vi.spyOn(process, 'platform', 'get').mockReturnValue('win32')
-  for (const version of ['24.15.0', '26.0.0']) {
+  for (const version of ['26.0.0', '27.1.0']) {
     useHost(version)
     await linkNode(root, {})
     rmSync(join(root, version), { recursive: true })
@@ -93,8 +93,8 @@ it('copies the executable on Windows', async () => {
 })
 
 it('keeps nothing of a tarball with the wrong checksum', async () => {
-  await publish(fakeNode('24.66.6'))
-  await expect(linkNode(root, builds)).rejects.toThrow('Wrong checksum for fake-node@24.99.0')
+  await publish(fakeNode('26.66.6'))
+  await expect(linkNode(root, builds)).rejects.toThrow('Wrong checksum for fake-node@26.99.0')
   expect(globSync('node_modules/.node/*/*', { cwd: root })).toEqual([])
 })
 

@@ -1,7 +1,7 @@
 // Usage: node test/compatibility/changed-tests/main.ts COMMAND [VITEST ARGUMENT]...
 // Runs a vitest command on the slow tier's files that have changed since the last release, and on those that always run.
 // `list --filesOnly` prints them.
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import { lastRelease, lastReleaseCommit } from '../releases.ts'
 import { selectTests } from './selection.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
@@ -15,7 +15,7 @@ process.on('SIGINT', () => {})
 
 // With this project filter, a quick file runs only its [slow] cases. vitest matches each path as a substring, which can
 // add a file whose path ends with a selected one, but cannot omit one.
-const { status, error } = spawn.sync('vitest', [command, '--project=!quick', ...files, ...options], {
+const { status, error } = spawnSync('vitest', [command, '--project=!quick', ...files, ...options], {
   cwd: ROOT,
   stdio: 'inherit',
 })

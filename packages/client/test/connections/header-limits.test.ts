@@ -1,5 +1,5 @@
 // A gateway that closes an HTTP/2 connection because of one large request, without announcing a limit, as nginx does.
-import { type Settings, constants, createSecureServer } from 'node:http2'
+import { type ServerHttp2Stream, type Settings, constants, createSecureServer } from 'node:http2'
 import { KubeConfig } from '@kubernetes/client-node'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
@@ -30,7 +30,7 @@ describe.each(Object.keys(clients))('with %s', (name) => {
     const watches: { write(text: string): void }[] = []
     const server = createSecureServer({ ...certificate, settings, maxHeaderListPairs: 2000 })
     server.on('session', () => counts.connections++)
-    server.on('stream', (stream, headers) => {
+    server.on('stream', (stream: ServerHttp2Stream, headers) => {
       stream.on('error', () => {})
       const sizes = Object.values(headers).map((value) => String(value).length)
       if (Math.max(...sizes) > (settings.maxHeaderListSize ?? 8192)) {

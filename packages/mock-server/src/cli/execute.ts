@@ -2,7 +2,7 @@ import type { StdioOptions } from 'node:child_process'
 import { constants } from 'node:os'
 // On Windows, npm installs commands as .cmd shims. cross-spawn finds those shims and quotes the arguments, whereas
 // Node's `shell: true` leaves the arguments unquoted.
-import spawn from 'cross-spawn'
+import { spawn } from 'cross-spawn'
 import { printError } from '../lib/terminal.ts'
 import { ProcessTree } from './process-tree.ts'
 
@@ -65,8 +65,6 @@ export function execute(program: string, args: readonly string[], execution: Exe
       end(isKilled && code !== 0 ? KILLED : code)
     }
     child.once('error', (error: NodeJS.ErrnoException) => {
-      // On Windows, cross-spawn reports ENOENT for every shell that exits with 1.
-      if (shell && child.exitCode === 1) return onExit(1)
       printError(`freshread: ${program}: ${error.code === 'ENOENT' ? 'command not found' : error.message}`)
       end(error.code === 'ENOENT' ? NOT_FOUND : NOT_EXECUTABLE)
     })

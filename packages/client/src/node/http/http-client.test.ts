@@ -31,12 +31,7 @@ async function start(onStream: (stream: ServerHttp2Stream, headers: IncomingHttp
   const sockets: Socket[] = []
   const server = createSecureServer({ ...certificate, settings, maxSessionMemory: 100 })
   server.on('session', (session) => sessions.push(session)).on('connection', (socket) => sockets.push(socket))
-  server.on('stream', (stream, headers) =>
-    onStream(
-      stream.on('error', () => {}),
-      headers,
-    ),
-  )
+  server.on('stream', (stream, headers) => onStream(stream.on('error', () => {}) as ServerHttp2Stream, headers))
   const url = new URL(`https://127.0.0.1:${await listenOnLoopback(server)}`)
   const client = new HttpClient(
     { tls: { ca: certificate.cert }, profile: { ...KUBECTL_PROFILE, useProxyVariables: false } },

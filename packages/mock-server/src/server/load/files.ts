@@ -1,11 +1,10 @@
 import type * as Fs from 'node:fs/promises'
 import type * as Path from 'node:path'
 import type * as Url from 'node:url'
-import type * as Glob from 'glob'
 
 /** The Node modules needed to read files. */
 interface NodeModules {
-  readonly fs: typeof Fs & { readonly glob?: (pattern: string, options: { cwd: string }) => AsyncIterable<string> }
+  readonly fs: typeof Fs
   readonly path: typeof Path
   readonly url: typeof Url
 }
@@ -73,24 +72,10 @@ async function matchGlob(node: NodeModules, pattern: string): Promise<string[]> 
   let cwd = node.path.dirname(pattern)
   while (cwd !== node.path.dirname(cwd) && !(await exists(node, cwd))) cwd = node.path.dirname(cwd)
   const matches: string[] = []
-  for await (const match of await glob(node, node.path.relative(cwd, pattern), cwd)) {
+  for await (const match of node.fs.glob(node.path.relative(cwd, pattern), { cwd })) {
     matches.push(node.path.join(cwd, match))
   }
   return matches.sort()
-}
-
-/** Node 20 lacks `fs.glob`. The `glob` package has the same syntax, but its `*` can also enter a symlinked directory. */
-async function glob({ fs }: NodeModules, pattern: string, cwd: string): Promise<AsyncIterable<string>> {
-  if (fs.glob) return fs.glob(pattern, { cwd })
-  const { globIterate } = (await importUnbundled('glob')) as typeof Glob
-  // A leading `**` enters no symlink, not even `cwd` itself. `..` must lead to the link's parent, not to its target's.
-  const root = pattern.includes('..') ? cwd : await fs.realpath(cwd)
-  return globIterate(pattern, { cwd: root, windowsPathsNoEscape: true })
-}
-
-/** Bundlers cannot follow a name in a variable, so the package stays out of browser bundles. */
-function importUnbundled(name: string): Promise<unknown> {
-  return import(/* @vite-ignore */ /* webpackIgnore: true */ name)
 }
 
 async function listManifests(node: NodeModules, directory: string): Promise<string[]> {

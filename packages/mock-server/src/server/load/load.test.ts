@@ -102,18 +102,7 @@ describe('files', () => {
     )
   })
 
-  describe.each(['fs.glob', 'the fallback for Node 20'])('with %s', (matcher) => {
-    beforeEach(() => {
-      if (matcher === 'fs.glob') return
-      const getBuiltinModule = process.getBuiltinModule.bind(process)
-      const spy = vi
-        .spyOn(process, 'getBuiltinModule')
-        .mockImplementation((name) =>
-          name === 'node:fs/promises' ? { ...getBuiltinModule(name), glob: undefined } : getBuiltinModule(name),
-        )
-      return () => spy.mockRestore()
-    })
-
+  describe('with several files', () => {
     test.each([
       ['', ['a', 'b', 'c']],
       ['*.yaml', ['a']],
