@@ -84,7 +84,9 @@ const ZOD_NOT_JSON = new Set('bigint date file function map nan promise set symb
 function markZod({ zodSchema, jsonSchema }: { zodSchema: ZodNode; jsonSchema: JsonNode }): void {
   const definition = definitionOf(zodSchema)
   // Include the schema itself, because a format such as z.email() is both a schema and a check.
-  for (const part of [definition, ...(definition.checks ?? []).map(definitionOf)]) {
+  const parts = [definition, ...(definition.checks ?? []).map(definitionOf)]
+  if (!zodSchema.meta?.()?.['pattern']) restorePatterns(parts, jsonSchema)
+  for (const part of parts) {
     const problem = zodProblem(part, jsonSchema, part !== definition)
     if (problem) jsonSchema[UNSUPPORTED] = problem
     if (part.check === 'string_format') adjustZodFormat(part, jsonSchema)
@@ -92,6 +94,15 @@ function markZod({ zodSchema, jsonSchema }: { zodSchema: ZodNode; jsonSchema: Js
   // A wrapper such as .optional() overwrites the inner schema's CEL rules with its own, so collect the rules of both.
   const rules = definition.innerType ? celRulesOf(zodSchema) : []
   if (rules.length > 1) jsonSchema[VALIDATIONS] = rules
+}
+
+/** zod 4.7 writes `/a/i` as `[aA]`, which hides the pattern from `applyFlags`. It keeps the patterns in order. */
+function restorePatterns(parts: readonly ZodDefinition[], node: JsonNode): void {
+  const patterns = [...new Set(parts.flatMap(({ pattern }) => pattern ?? []))]
+  const nodes = (patterns.length > 1 ? node['allOf'] : [node]) as JsonNode[] | undefined
+  for (const [index, { ignoreCase, source }] of patterns.entries()) {
+    if (ignoreCase && nodes?.[index]?.['pattern']) nodes[index]['pattern'] = source
+  }
 }
 
 function celRulesOf(schema: ZodNode): unknown[] {

@@ -69,6 +69,13 @@ describe('zod', () => {
       { ...STRING, format: 'k8s-short-name' },
     ],
     ['flags', z.string().regex(/a/gi).regex(/b/), { ...STRING, pattern: '(?i)a', allOf: [{ pattern: 'b' }] }],
+    ['several flags', z.string().regex(/^a.b$/ims), { ...STRING, pattern: '(?ims)^a.b$' }],
+    [
+      'flags of a later pattern',
+      z.string().startsWith('a').regex(/b./is).describe('C'),
+      { ...STRING, description: 'C', pattern: '^a.*', allOf: [{ pattern: '(?is)b.' }] },
+    ],
+    ['a pattern in the metadata', z.string().regex(/a/i).meta({ pattern: 'b' }), { ...STRING, pattern: 'b' }],
     [
       'escapes',
       z.string().regex(/\u{1F600}\p{Script=Greek}[(?=]/u),
