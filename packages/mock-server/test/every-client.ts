@@ -7,8 +7,10 @@ import { attachFreshRead, FreshReadSession } from '@freshread/client/axios'
 import { connect } from '@freshread/client/node'
 import { freshReadInterceptor } from '@freshread/client/undici'
 import { create } from 'axios'
+import { Agent } from 'undici'
 import { expect, it, onTestFinished } from 'vitest'
 import { WebSocket as NodeWebSocket } from 'ws'
+import { clientNodeVersions } from '../../client/test/support/client-node-versions.ts'
 import { kubeconfigFor } from '../src/hosts/kubeconfig.ts'
 import { MAP } from './fail-closed.ts'
 import { ca, startListener } from './recording-listener.ts'
@@ -17,8 +19,6 @@ type Protocol = Parameters<typeof startListener>[0]
 type Send = (url: string, session: FreshReadSession) => Promise<unknown>
 type Row = readonly [name: string, protocol: Protocol, send: Send]
 
-/** Node 20 has no global WebSocket, and cannot load undici 8, which client-node 2 imports. */
-const IS_NODE_20 = process.versions.node.startsWith('20.')
 const namespace = 'default'
 const kubeconfig = (url: string): string =>
   kubeconfigFor({ url, token: 'secret', ...(url.startsWith('https') && { ca }) })
@@ -62,7 +62,6 @@ function sessionRows(method: 'GET' | 'DELETE'): Row[] {
     }
   }
   const viaUndici: Send = async (origin, session) => {
-    const { Agent } = await import('undici')
     const agent = new Agent({ connect: { ca }, allowH2: true })
     onTestFinished(() => agent.destroy())
     return agent.compose(freshReadInterceptor(session)).request({ origin, method, path: MAP })
@@ -75,10 +74,6 @@ function sessionRows(method: 'GET' | 'DELETE'): Row[] {
     [`${method} of undici`, 'h2', viaUndici],
   ]
 }
-
-const { clientNodeVersions } = IS_NODE_20
-  ? { clientNodeVersions: [] }
-  : await import('../../client/test/support/client-node-versions.ts')
 
 const clientNodeRows = clientNodeVersions.flatMap(([version, { KubeConfig, CoreV1Api, Exec, Watch }]): Row[] => {
   const load = (url: string) => {
@@ -137,8 +132,7 @@ export function messagesOf(error: unknown): string {
 
 /** @param guard runs the set-up for a cluster's URL, and leaves it in a state that must block every request */
 export function itBlocksEveryClient(guard: (url: string) => unknown): void {
-  const isSupported = ([name]: Row): boolean => !IS_NODE_20 || !/undici|exec of KubeClient|WebSocket/.test(name)
-  it.each(ROWS.filter(isSupported))('%s (%s) fails at once with Blocked', async (_, protocol, send) => {
+  it.each(ROWS)('%s (%s) fails at once with Blocked', async (_, protocol, send) => {
     const real = await startListener(protocol)
     await guard(real.url)
     const session = new FreshReadSession()

@@ -66,8 +66,7 @@ it("axios behind a Service's proxy may reach any application, so its requests pa
   expect(cluster.sent.at(-1)).toBe(`${CONFIG_MAPS}/theme`)
 })
 
-// client-node 2 imports undici 8, which does not load on Node 20.
-it.skipIf(process.version.startsWith('v20.'))("client-node's server is known to the session", async () => {
+it("client-node's server is known to the session", async () => {
   const { CoreV1Api, KubeConfig } = await import('@kubernetes/client-node')
   const { makeApi } = await import('../adapters/client-node/api-client.ts')
   const { session, baseURL, fetch, run } = await start(KARMADA)

@@ -1,4 +1,3 @@
-// This file must run on Node 20 too.
 import { setupServer } from 'msw-v2/node'
 import { describe, vi } from 'vitest'
 import { itBlocksEveryClient } from '../../../test/every-client.ts'

@@ -1,4 +1,3 @@
-// msw 2 is the only interception that runs on Node 20, so this file must run there too.
 import { setupServer } from 'msw-v2/node'
 import { describe, onTestFinished, vi } from 'vitest'
 import { describeFailClosed } from '../../../test/fail-closed.ts'
@@ -22,10 +21,5 @@ describe('after blockRealClusters()', () => {
     onTestFinished(await blockRealClusters())
     listen()
   }
-  describeFailClosed('kubeHandlers() and msw 2', {
-    start,
-    decides: 'msw 2',
-    // On Node 20, nothing intercepts the handwritten requests of a socket, and undici 8 does not load.
-    ...(process.versions.node.startsWith('20.') && { clients: ['fetch', 'node:http', 'node:http2'] }),
-  })
+  describeFailClosed('kubeHandlers() and msw 2', { start, decides: 'msw 2' })
 })

@@ -1,4 +1,3 @@
-// This file must run on Node 20 too.
 import { setupServer } from 'msw-v2.0/node'
 import { vi } from 'vitest'
 import { itKeepsTheGuardsRules } from '../../../test/lasting-guard.ts'

@@ -1,4 +1,3 @@
-// The set-ups that also run on Node 20.
 import { createServer } from 'node:http'
 import { once } from 'node:events'
 import { setupServer } from 'msw-v2/node'
