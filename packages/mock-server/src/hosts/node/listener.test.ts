@@ -257,7 +257,7 @@ describe('a burst of requests', () => {
 describe('socket writes', () => {
   afterEach(() => void vi.restoreAllMocks())
 
-  it('send headers and body together, and send all events of one tick together as separate HTTP chunks', async () => {
+  it('send headers and body together, and send all events of one tick together as one HTTP chunk', async () => {
     const large = 'x'.repeat(300_000)
     const turns = [['a', 'bc', 'd'], [large], ['e', 'f']]
     let [sent, next] = [0, 0]
@@ -286,15 +286,7 @@ describe('socket writes', () => {
     expect(await talk(port, [`GET /a HTTP/1.1\r\n${HOST}\r\n`])).toMatchObject([{ body: 'a' }])
     expect(writes()).toBe(1)
     const [answer] = await talk(port, [`GET /b HTTP/1.1\r\n${HOST}\r\n`])
-    const chunks = [
-      '1\r\na',
-      '2\r\nbc',
-      '1\r\nd',
-      `${large.length.toString(16)}\r\n${large}`,
-      '1\r\ne',
-      '1\r\nf',
-      '0\r\n',
-    ]
+    const chunks = ['4\r\nabcd', `${large.length.toString(16)}\r\n${large}`, '2\r\nef', '0\r\n']
     expect(answer!.body).toBe(`${chunks.join('\r\n')}\r\n`)
     expect(sent).toBe(6)
     // Three batches, the first with the headers, and the end.
