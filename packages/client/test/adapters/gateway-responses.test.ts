@@ -1,5 +1,5 @@
 // The part of the behaviour matrix in which a gateway breaks, encodes or replaces a response.
-import zlib, { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib'
+import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync, zstdCompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { KubeClient, followPodLogs, podLogs } from '../../src/index.ts'
 import { POD, PODS, POD_LIST, type Reply, reply } from '../support/stubs/recording-server.ts'
@@ -55,7 +55,7 @@ const ODD: [string, Reply][] = [
 /** The http adapter of axios decodes the body itself, and knows fewer encodings. */
 const RARE: [string, Reply, unknownTo: RegExp][] = [
   ['two encodings', encoded('deflate, gzip', gzipSync(deflateSync(LIST))), /\(http\)/],
-  ['zstd', encoded('zstd', zlib.zstdCompressSync?.(LIST) ?? LIST), 'zstdCompressSync' in zlib ? /axios 1.7/ : /./],
+  ['zstd', encoded('zstd', zstdCompressSync(LIST)), /axios 1.7/],
 ]
 
 describe.each(transports)('through $name', (transport) => {

@@ -38,17 +38,12 @@ const inflate: CreateDecoder = (isDocument, first) =>
     ? unzip(isDocument, first)
     : zlib.createInflateRaw(optionsFor(isDocument, first, Z_SYNC_FLUSH))
 
-const DECODERS = new Map<string, CreateDecoder | undefined>([
+const DECODERS = new Map<string, CreateDecoder>([
   ['gzip', unzip],
   ['x-gzip', unzip],
   ['deflate', inflate],
   ['br', (isDocument, first) => zlib.createBrotliDecompress(optionsFor(isDocument, first, BROTLI_OPERATION_FLUSH))],
-  // Node 20 has no zstd.
-  [
-    'zstd',
-    zlib.createZstdDecompress &&
-      ((isDocument, first) => zlib.createZstdDecompress(optionsFor(isDocument, first, ZSTD_e_flush))),
-  ],
+  ['zstd', (isDocument, first) => zlib.createZstdDecompress(optionsFor(isDocument, first, ZSTD_e_flush))],
 ])
 
 /** The most content encodings of one response, as in fetch. Each encoding needs memory for its decoder. */
