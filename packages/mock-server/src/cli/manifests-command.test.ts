@@ -67,9 +67,10 @@ test("loads TypeScript through the project's tsx", () => {
 })
 
 test('asks for tsx if Node cannot load TypeScript', () => {
-  const node20 = "data:text/javascript,Object.defineProperty(process.features, 'typescript', { value: undefined })"
-  expect(run({ 'a.ts': '' }, 'a.ts', ['--import', node20]).stderr).toContain(
-    'cannot load a.ts; run "npm install --save-dev tsx"',
+  // The command runs from its TypeScript source here, so --no-strip-types is only simulated.
+  const noStripTypes = "data:text/javascript,Object.defineProperty(process.features, 'typescript', { value: false })"
+  expect(run({ 'a.ts': '' }, 'a.ts', ['--import', noStripTypes]).stderr).toContain(
+    'cannot load a.ts; run "npm install --save-dev tsx", or use Node 26 without --no-strip-types',
   )
 })
 

@@ -81,7 +81,7 @@ function typeScriptFlags(file: string, url: URL): string[] {
   } catch (cause) {
     if (process.features.typescript) return []
     throw new Error(
-      `manifests: Node ${process.versions.node} cannot load ${file}; ${INSTALL_TSX}, or use Node 22.18 or later`,
+      `manifests: Node ${process.versions.node} cannot load ${file}; ${INSTALL_TSX}, or use Node 26 without --no-strip-types`,
       { cause },
     )
   }
