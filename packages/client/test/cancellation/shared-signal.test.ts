@@ -1,4 +1,4 @@
-// Node 20 warns of a leak at the eleventh listener of a signal.
+// Node takes quadratic time to add many listeners to one signal.
 import { getEventListeners, setMaxListeners } from 'node:events'
 import { create } from 'axios'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'

@@ -13,7 +13,7 @@ const groups = /* @__PURE__ */ new WeakMap<AbortSignal, ListenerGroup>()
 /**
  * Calls `listener` when the signal aborts, or now if it already has. Returns a function that removes the listener.
  *
- * All listeners of a signal share one event listener, because Node 20 warns of a leak at the eleventh.
+ * All listeners of a signal share one event listener, because Node takes quadratic time to add many.
  */
 export function onAbort(signal: AbortSignal | null | undefined, listener: () => void): () => void {
   if (signal?.aborted) listener()
@@ -60,8 +60,8 @@ export interface LinkedSignal {
 /**
  * Returns a signal that aborts when any source aborts. The sources retain it until it aborts or is released.
  *
- * `AbortSignal.any` leaks, because its combined signal cannot be detached from the sources. On Node 20, a long-lived
- * source keeps about 100 bytes per combined signal. Node also never frees a combined signal that still has a listener.
+ * `AbortSignal.any` leaks, because its combined signal cannot be detached from the sources. Node never frees a
+ * combined signal that still has a listener.
  */
 export function anySignal(sources: readonly (AbortSignal | null | undefined)[]): LinkedSignal {
   const controller = new AbortController()

@@ -3,7 +3,7 @@ import module from 'node:module'
 import { isMainThread } from 'node:worker_threads'
 
 // Compiling the server's code takes longer than starting the server, so cache the compiled code. The call is optional
-// because Node 20 lacks this function.
+// because Deno 2.7 lacks this function.
 module.enableCompileCache?.()
 if (isMainThread) {
   const { main } = await import('./command-line.ts')

@@ -239,7 +239,7 @@ export class InProcessSocket extends EventTarget implements WebSocketLike {
     })
   }
 
-  /** Emits a plain Event with extra fields, because Node 20 has neither `CloseEvent` nor `ErrorEvent`. */
+  /** Emits a plain Event with the fields of a `MessageEvent`, `CloseEvent` or `ErrorEvent`. */
   #emit(type: string, fields: object = {}): void {
     this.dispatchEvent(Object.assign(new Event(type), fields))
   }

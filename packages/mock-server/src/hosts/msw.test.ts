@@ -143,7 +143,6 @@ describe('setupKubeServer', () => {
     await expect.poll(async () => (await server.control.state()).watches).toBe(0)
   })
 
-  // Node 22 opens a connection anew after an abort, before it has a request for it.
   it('serves requests after an aborted watch', async () => {
     await start()
     await axios.post(CONFIG_MAPS, { metadata: { name: 'a' } })

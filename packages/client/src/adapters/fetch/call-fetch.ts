@@ -7,7 +7,7 @@ import { ownIfFromNetwork } from '../network-error.ts'
  * Calls `fetch`. If it fails because the signal is not Node's own AbortSignal, converts the signal and calls it again.
  * The failed call has sent nothing.
  *
- * This happens on Node 24+ with vitest 3 or older, whose jsdom environment replaces `AbortController` but not `fetch`.
+ * This happens with vitest 3 or older, whose jsdom environment replaces `AbortController` but not `fetch`.
  * Converting every signal would break an undici that was loaded under jsdom, because it expects jsdom's class.
  */
 export async function callFetch<Input>(

@@ -90,7 +90,7 @@ export async function findTcpSocket(
   }
 }
 
-/** Reads a Request's dispatcher in undici 6 (Node 20 and 22), which keeps it under a symbol that `clone()` drops. */
+/** Reads a Request's dispatcher in an application's undici 6, which keeps it under a symbol that `clone()` drops. */
 export function visibleDispatcher(request: Request): unknown {
   return symbolProperty(request, 'dispatcher')
 }

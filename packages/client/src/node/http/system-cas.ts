@@ -13,7 +13,7 @@ const BUNDLES = [
 /** The CAs of the operating system, which kubectl trusts and Node by default does not. */
 export function systemCas(): string[] {
   if (process.platform !== 'linux') return tls.getCACertificates?.('system') ?? []
-  // Read the CA files directly, because Node 20 has no API for the system's CAs.
+  // Read the CA files directly, because Deno 2.7 has no API for the system's CAs.
   const { SSL_CERT_FILE: file, SSL_CERT_DIR: directories = '' } = process.env
   const listed = directories
     .split(delimiter)

@@ -54,7 +54,7 @@ const tracking = sharedState<{ storage?: ContextStorage }>('nestedRequests', () 
 
 /**
  * Starts tracking nested requests. Do not call this until a transport could contain an adapter, because
- * `AsyncLocalStorage` slows every promise before Node 24.
+ * each request then pays for an async context.
  */
 export function expectNestedRequests(): void {
   tracking.storage ??= new (

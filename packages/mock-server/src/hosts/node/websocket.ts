@@ -5,7 +5,7 @@ import { IncomingMessage } from 'node:http'
  * then served normally, with its body.
  *
  * Node reads `request.upgrade` to decide whether to emit the event, so this class overrides that property. Node's
- * `shouldUpgradeCallback` option has the same effect, but needs Node 22.21 or 24.9.
+ * `shouldUpgradeCallback` option has the same effect, but Deno 2.7 ignores it.
  */
 export class WebSocketOnlyRequest extends IncomingMessage {
   // `declare` avoids a field initializer, which would overwrite the value that the base constructor sets through the

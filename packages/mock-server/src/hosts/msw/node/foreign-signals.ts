@@ -4,8 +4,8 @@ import { FetchRequest } from '@mswjs/interceptors'
 /**
  * Makes MSW's request class accept jsdom's abort signals. Returns a function that undoes the change.
  *
- * The jsdom environment of vitest 3 and older replaces `AbortController` but keeps Node's `Request`. From Node 24,
- * `Request` rejects jsdom's signals, and MSW creates every intercepted request with one. This function therefore gives
+ * The jsdom environment of vitest 3 and older replaces `AbortController` but keeps Node's `Request`.
+ * That class rejects jsdom's signals, and MSW creates every intercepted request with one. This function therefore gives
  * MSW's class a base class that converts the signal.
  */
 export function acceptForeignSignals(): () => void {
