@@ -225,7 +225,8 @@ describe('withFinalizer', () => {
       })
       for (let round = 0; round < 3 || (round < 15 && (await stored()).finalizers?.includes(OURS)); round++) {
         if (round === 2) await other.delete(name)
-        await Promise.allSettled([run(reconcile(await other.get(name), { signal, failures: 0 }))])
+        const current = await other.get(name)
+        await Promise.allSettled([run(reconcile(current, { signal, failures: 0 }))])
         expect(!exists || (await stored()).finalizers?.includes(OURS)).toBe(true)
       }
       expect(new Set((await stored()).finalizers)).toEqual(new Set(foreign))
