@@ -1,6 +1,6 @@
 # The command line in a container without a shell, as a user who may write nowhere:
 #   docker build -t freshread . && docker run --rm --read-only -p 127.0.0.1:8001:8001 freshread
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /source
 COPY . .
 # Build only on the image's own Node.
@@ -9,7 +9,7 @@ RUN npx -y pnpm@12.21.0 tarballs /packed
 WORKDIR /packed
 RUN npm install --omit=dev --ignore-scripts ./*.tgz
 
-FROM gcr.io/distroless/nodejs24-debian13:nonroot
+FROM gcr.io/distroless/nodejs26-debian13:nonroot
 COPY --from=build /packed/node_modules /app/node_modules
 EXPOSE 8001
 # The server may use HTTP, or HTTPS with a certificate that it generated. With --anonymous-auth=false it returns 401.

@@ -6,8 +6,8 @@ packages:
   - test/consistency
   - test/support/browser
 
-# The two commands of the README work on any Node >= 20.19: pnpm installs what is
-# missing before it runs a script, and scripts/node/setup.js provides a Node for the tools.
+# The two commands of the README also start on Node 20.19: pnpm installs what is
+# missing before it runs a script, and scripts/node/setup.js provides Node 26.
 verifyDepsBeforeRun: install
 # Check the packages' `engines` against the Node that the scripts run on, instead of the host's.
 nodeVersion: 26.15.0

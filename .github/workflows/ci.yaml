@@ -21,8 +21,7 @@ jobs:
         # The checks read the last release from the history.
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        # The oldest Node that can install the workspace. Its scripts then run on the Node 24 that it installs.
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
       # The runner already has Chromium and Firefox.
@@ -38,26 +37,23 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
       - uses: ./.github/actions/pnpm
       - run: FRESHREAD_ETCD=$(.ci/install-etcd) pnpm suite stress --seconds 120
       - run: pnpm demo
+  # On an older Node, the README's commands download Node 26.
   older-node:
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix: { node: [20, 22] }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: '${{ matrix.node }}' }
+        with: { node-version: 20 }
       - uses: ./.github/actions/pnpm
-      - run: pnpm install --frozen-lockfile
-      - run: .ci/test-on-node ${{ matrix.node }}
-      - run: pnpm check recipes 'Node ${{ matrix.node }}'
+      - run: pnpm demo
+      - run: pnpm test
   container:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -74,9 +70,15 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: ./.github/actions/pnpm
       - run: pnpm install --frozen-lockfile
-      - run: python3 -m venv /tmp/python && /tmp/python/bin/pip install kubernetes
-      # Go and Maven are there.
-      - run: PYTHON=/tmp/python/bin/python examples/other-languages/run
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with: { go-version: stable }
+      # The runner's own Python, Java and Maven may be too old.
+      - run: |
+          "$CONDA/bin/conda" create --yes --prefix /tmp/tools --override-channels --channel conda-forge python=3.15 pip openjdk=25
+          /tmp/tools/bin/pip install kubernetes
+          mvn --quiet dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=/tmp
+      - run: PATH=/tmp/apache-maven-3.10.3/bin:$PATH examples/other-languages/run
+        env: { JAVA_HOME: /tmp/tools/lib/jvm, PYTHON: /tmp/tools/bin/python }
   dependencies:
     runs-on: ubuntu-latest
     timeout-minutes: 15

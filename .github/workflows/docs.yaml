@@ -17,7 +17,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       # A workflow's token cannot enable Pages, and actions/configure-pages fails while it is disabled.
       - name: Find the site's path, if Pages is enabled
         id: pages

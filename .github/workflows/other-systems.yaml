@@ -19,7 +19,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - run: npx -y pnpm@12.21.0 demo
       # Continue after a failure, so that one run shows every broken command.
       - run: npx -y pnpm@12.21.0 test

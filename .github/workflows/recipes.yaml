@@ -17,7 +17,7 @@ jobs:
             'vitest',
             'jest',
             'node:test',
-            'Node 2',
+            'Node 26',
             'mocha',
             'Bun',
             'Deno',
@@ -32,7 +32,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - uses: ./.github/actions/pnpm
       - run: pnpm check recipes '${{ matrix.environment }}'
       - run: git diff --exit-code test/environments/recipes/README.md
@@ -47,7 +47,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - uses: ./.github/actions/pnpm
       - run: pnpm check ${{ matrix.task }}
   next:

@@ -21,7 +21,7 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
           check-latest: true
           registry-url: https://registry.npmjs.org
           package-manager-cache: false

@@ -1,3 +1,3 @@
-FROM gcr.io/distroless/nodejs24-debian13:nonroot
+FROM gcr.io/distroless/nodejs26-debian13:nonroot
 COPY dist/operator.mjs /operator.mjs
 CMD ["/operator.mjs"]

@@ -13,6 +13,7 @@ const OLDEST = '5.4.2'
  */
 const LEGACY = '4.9.5'
 const REPOSITORY = readManifest(join(ROOT, 'node_modules/typescript')).version!
+/** Node 26's types need a later compiler than {@link OLDEST}. */
 const NODE_TYPES = '@types/node@20.19.43'
 
 const FLAGS = '--noEmit --strict --noImplicitOverride --skipDefaultLibCheck --target es2020 --module nodenext'

@@ -1,4 +1,4 @@
-// Runs one workload, and prints its samples as JSON. cli.ts bundles this program, because Node 20 cannot run TypeScript.
+// Runs one workload, and prints its samples as JSON.
 import { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'

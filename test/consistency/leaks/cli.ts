@@ -5,7 +5,6 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { serve } from '@freshread/mock-server/http'
-import { build } from 'esbuild'
 import { readOptions } from '../../../scripts/options.ts'
 import { MB, type Samples, type Workload } from './workload.ts'
 import { workloads } from './workloads.ts'
@@ -19,7 +18,7 @@ const TIMEOUT_MS = 900_000
 /** Disables V8's JIT compilers, whose growing metadata would look like a leak. */
 const INTERPRETER_FLAGS = ['--no-opt', '--no-maglev', '--no-sparkplug', '--no-flush-bytecode']
 const NODE_FLAGS = ['--expose-gc', '--max-old-space-size=256', ...INTERPRETER_FLAGS]
-const PROGRAM = join(import.meta.dirname, '../node_modules/.cache/leaks.mjs')
+const PROGRAM = join(import.meta.dirname, 'child.ts')
 
 const run = promisify(execFile)
 const { values } = readOptions({
@@ -56,8 +55,6 @@ function describe({ firstBytes, afterN, after3N }: Samples): string {
 const selected = Object.entries(workloads).filter(([name]) => new RegExp(values.only).test(name))
 if (selected.length === 0)
   throw new Error(`--only ${values.only} matches none of: ${Object.keys(workloads).join(', ')}`)
-const entryPoints = [join(import.meta.dirname, 'child.ts')]
-await build({ entryPoints, outfile: PROGRAM, bundle: true, packages: 'external', platform: 'node', format: 'esm' })
 console.log(`Node ${(await run(values.node, ['--version'])).stdout.trim()}`)
 
 for (const [name, workload] of selected) {

@@ -4,12 +4,6 @@ import { delimiter, join } from 'node:path'
 
 const COMMAND_TIMEOUT_MS = 15 * 60_000
 
-/**
- * The only package that may cause an engine warning, as docs/guides/install.md explains. Making it an optional
- * dependency would break browser bundles with msw 2.
- */
-const NEEDS_NODE_22 = '@mswjs/interceptors'
-
 /** Variables that a package manager sets for its scripts, and that a user's shell does not have. */
 const SCRIPT_VARIABLE =
   /^(INIT_CWD$|NODE_PATH$|pnpm_config_verify|npm_(?!config_)|npm_config_(allow_scripts|local_prefix|user_agent|yes)$)/
@@ -40,11 +34,10 @@ export class Project {
     return this.#spawn(command, args).stdout.trim()
   }
 
-  /** Runs `npm install`. Throws on an engine warning for any package except {@link NEEDS_NODE_22}. */
+  /** Runs `npm install`. Throws on an engine warning. */
   installWithNpm(...args: readonly string[]): void {
     const { stderr } = this.#spawn('npm', ['install', '--loglevel=warn', ...args])
-    const unsupported = [...stderr.matchAll(/EBADENGINE\s+package: '(.+)@/g)].map(([, name]) => name)
-    if (unsupported.some((name) => name !== NEEDS_NODE_22)) throw new Error(`Unexpected engine warning:\n${stderr}`)
+    if (stderr.includes('EBADENGINE')) throw new Error(`Unexpected engine warning:\n${stderr}`)
   }
 
   #spawn(command: string, args: readonly string[]): { stdout: string; stderr: string } {

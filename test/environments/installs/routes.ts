@@ -18,7 +18,7 @@ export interface Sources {
 
 interface Route {
   readonly name: string
-  /** Runs on Node 20.19 instead of the repository's Node. */
+  /** Runs on Node 26.0 instead of the repository's Node. */
   readonly oldestNode?: boolean
   readonly verify: (project: Project, sources: Sources) => void | Promise<void>
 }
@@ -79,7 +79,7 @@ function verifyOldBun(project: Project, { tarballs }: Sources): void {
   for (const program of [connecting, serving]) project.run('bun', '--eval', prefix + program)
 }
 
-/** Runs the samples of the test set-up page, except those of the fixture, which needs a later Node. */
+/** Runs the samples of the test set-up page, except those of the fixture, which need vitest. */
 function verifyGettingStarted(project: Project): void {
   const sections = readFileSync(join(ROOT, 'docs/testing/setup.md'), 'utf8').split(/^#+ /m)
   const text = sections.filter((section) => !section.includes('@freshread/mock-server/vitest')).join('')
@@ -133,7 +133,7 @@ function removeFiles({ directory }: Project): void {
   for (const name of readdirSync(directory)) rmSync(join(directory, name))
 }
 
-/** Tests examples/axios-msw in Node and in Chromium. Each of `versions`, such as `msw=3`, replaces a dev dependency. */
+/** Tests examples/axios-msw in Node and in Chromium. Each of `versions`, such as `msw=2`, replaces a dev dependency. */
 async function verifyAxiosMsw(project: Project, { tarballs }: Sources, ...versions: readonly string[]): Promise<void> {
   process.env['CHROMIUM'] = (await requireBrowser()).executablePath
   removeFiles(project)
@@ -231,25 +231,24 @@ export const routes: readonly Route[] = [
     },
   },
   { name: 'bundlers: esbuild, Vite SSR and two copies', verify: verifyBundlers },
-  { name: 'axios-msw in the README, on Node 20', oldestNode: true, verify: verifyReadmeTest },
-  { name: 'axios-msw on Node 20 with msw 2', oldestNode: true, verify: verifyAxiosMsw },
+  { name: 'axios-msw in the README', oldestNode: true, verify: verifyReadmeTest },
+  { name: 'axios-msw with msw 3', oldestNode: true, verify: verifyAxiosMsw },
   {
-    name: 'axios-msw on Node 24 with msw 3',
-    verify: (project, sources) => verifyAxiosMsw(project, sources, 'msw=3', 'vitest=5', '@vitest/browser-playwright=5'),
+    name: 'axios-msw with msw 2',
+    verify: (project, sources) => verifyAxiosMsw(project, sources, 'msw=2', 'vitest=4', '@vitest/browser-playwright=4'),
   },
-  { name: 'Jest on Node 20', oldestNode: true, verify: verifyJest },
-  { name: 'Jest on Node 24', verify: verifyJest },
-  { name: 'the CronJob guide on Node 20', oldestNode: true, verify: verifyCronJobGuide },
+  { name: 'Jest', verify: verifyJest },
+  { name: 'the CronJob guide', oldestNode: true, verify: verifyCronJobGuide },
   {
-    name: 'connect() on Node 20, Node 26, Bun and Deno',
+    name: 'connect() on Node 26.0, the latest Node 26, Bun and Deno',
     oldestNode: true,
     verify(project, { tarballs }) {
-      const node20 = project.run('node', '-p', 'process.execPath')
+      const oldest = project.run('node', '-p', 'process.execPath')
       project.run('npm', 'install', ...tarballs, 'node@26', 'bun@1', 'deno@2')
       verifyConnect(project, 'bun')
       verifyConnect(project, 'deno', 'run', '--allow-all')
       const others = ['.bin/node', '.bin/bun', 'deno/deno'].map((path) => join(project.directory, 'node_modules', path))
-      const runtimes = [node20, ...others].map((path) => `--runtime=${path}`)
+      const runtimes = [oldest, ...others].map((path) => `--runtime=${path}`)
       console.log(project.run(process.execPath, join(ROOT, 'packages/client/test/kubeconfig/main.ts'), ...runtimes))
     },
   },

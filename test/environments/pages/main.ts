@@ -17,7 +17,7 @@ const VERSIONS: Readonly<Record<string, readonly string[]>> = {
     'react-dom@18.0.0',
     '@tanstack/react-query@5.0.0',
     '@playwright/test@1.39.0',
-    '@types/node@24.19.5',
+    '@types/node@26.6.13',
     '@types/react@18.3.33',
     '@types/react-dom@18.3.7',
     'jsdom@31.3.0',
@@ -26,7 +26,7 @@ const VERSIONS: Readonly<Record<string, readonly string[]>> = {
     'vitest@5.1.2',
     // This fixes the indirect dependencies too, so that no new release can fail the check. If FreshRead needs a later
     // version of a dependency, npm fails with ETARGET. Move the date forward then.
-    '--before=2027-01-02',
+    '--before=2027-01-08',
   ],
   newest: ['vitest', 'jsdom'],
 }

@@ -6,8 +6,6 @@ export interface Environment {
   readonly recipe: string
   /** The shell command to run in the project, with node_modules/.bin on PATH. */
   readonly command: string
-  /** Major version of Node; default 24. */
-  readonly node?: number
   /** Package versions that override those in the recipe's package.json. */
   readonly versions?: Readonly<Record<string, string>>
   /** Files of this repository to copy into the project, at the same relative paths. */
@@ -27,8 +25,8 @@ export const environments: readonly Environment[] = [
     name: `vitest ${vitest}, node`,
     recipe: 'vitest',
     command: 'vitest run node.test hosts/vitest.vite.test',
-    // vitest 1 and 2 would install vite 5, which msw 3 rejects. These two rows also test the oldest supported Node.
-    versions: { vitest, ...(Number(vitest) < 3 && { vite: '6', node: '22.12' }) },
+    // vitest 1 and 2 would install vite 5, which msw 3 rejects.
+    versions: { vitest, ...(Number(vitest) < 3 && { vite: '6' }) },
     files: FIXTURE_SUITE,
   })),
   { name: 'vitest, jsdom', recipe: 'vitest', command: 'vitest run jsdom' },
@@ -47,8 +45,7 @@ export const environments: readonly Environment[] = [
   { name: 'jest 30, happy-dom', recipe: 'jest-dom', command: 'jest --env=@happy-dom/jest-environment' },
   { name: 'node:test', recipe: 'node-test', command: 'node --test freshread.test.js' },
   { name: 'node:test, CommonJS', recipe: 'node-test', command: 'node --test commonjs.test.cjs' },
-  { name: 'Node 22', recipe: 'node-test', command: 'node --test', node: 22 },
-  { name: 'Node 20', recipe: 'node-test', command: 'node --test', node: 20 },
+  { name: 'Node 26.0', recipe: 'node-test', command: 'node --test', versions: { node: '26.0' } },
   { name: 'mocha', recipe: 'mocha', command: 'mocha freshread.test.js' },
   { name: 'Bun', recipe: 'bun', command: 'bun test' },
   { name: 'Deno', recipe: 'deno', command: 'deno test --allow-all --no-check' },

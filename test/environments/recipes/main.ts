@@ -25,7 +25,7 @@ class Recipes {
   }
 
   /** Copies a recipe into a new project and installs its dependencies. Returns the project's folder. */
-  install({ recipe, node = 24, versions = {}, files = [] }: Omit<Environment, 'name' | 'command'>): string {
+  install({ recipe, versions = {}, files = [] }: Omit<Environment, 'name' | 'command'>): string {
     const folder = join(this.#folder, 'project')
     rmSync(folder, { recursive: true, force: true })
     mkdirSync(folder)
@@ -39,7 +39,7 @@ class Recipes {
     )
     const file = join(folder, 'package.json')
     const given = JSON.parse(readFileSync(file, 'utf8')) as Record<'dependencies' | 'devDependencies', object>
-    const devDependencies = { ...given.devDependencies, node: String(node), ...versions }
+    const devDependencies = { ...given.devDependencies, node: '26', ...versions }
     const dependencies = { ...given.dependencies, ...this.#tarballs }
     writeFileSync(file, JSON.stringify({ ...given, devDependencies, dependencies }))
     execFileSync('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', '--loglevel=error'], {

@@ -8,7 +8,7 @@ services:
     command: serve --bind 0.0.0.0 --host-name cluster --control-from anyone --load /objects.yaml
     volumes: ['./objects.yaml:/objects.yaml:ro']
   tests:
-    image: node:24-slim
+    image: node:26-slim
     depends_on: { cluster: { condition: service_healthy } }
     environment: { FRESHREAD_URL: 'http://cluster:8001' }
     volumes: ['./cluster.test.js:/cluster.test.js:ro']
