@@ -75,6 +75,30 @@ it('returns a success that races with an abort, because the write has been appli
   expect((await run(respond, { verb: 'create', signal: stop.signal })).result).toBe(OK)
 })
 
+it('returns a refusal that races with an abort, because the write has had no effect', async () => {
+  const stop = new AbortController()
+  const conflict = failure(409)
+  const respond = (): AttemptResponse => {
+    stop.abort()
+    return conflict
+  }
+  expect(await run(respond, { verb: 'create', signal: stop.signal })).toEqual({
+    result: conflict,
+    log: ['send at 0', 'surface'],
+  })
+})
+
+it('sends nothing after an abort, and rejects with its reason', async () => {
+  expect(await run(() => OK, { signal: AbortSignal.abort('before') })).toEqual({ result: 'before', log: [] })
+
+  const stop = new AbortController()
+  const respond = (): AttemptResponse => {
+    stop.abort('during')
+    return failure(503)
+  }
+  expect(await run(respond, { signal: stop.signal })).toEqual({ result: 'during', log: ['send at 0', 'wait'] })
+})
+
 it.each([
   [0, false],
   [404, true],
