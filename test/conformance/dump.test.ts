@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServer } from '@freshread/mock-server'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { builtInResources } from '../../packages/mock-server/src/apiserver/registry/catalogue.ts'
 import { loadScenarios } from './scenarios.ts'
@@ -67,7 +67,7 @@ test('dump, load, dump gives equal objects of every kind, and so does loading tw
   }
   expect([...kinds].filter((kind) => !recorded.has(kind))).toEqual([])
   const oneOfEachKind = fc.tuple(...[...kinds].map((kind) => fc.constantFrom(...recorded.get(kind)!)))
-  const roundTrip = fc.asyncProperty(oneOfEachKind, async (manifests) => {
+  const roundTrip = fc.property(oneOfEachKind, async (manifests) => {
     const dump = await withServer({ admissionPlugins }, async (source) => {
       const first = await source.load(manifests, { onWarning: () => undefined })
       const second = await source.load(manifests, { onWarning: () => undefined })

@@ -1,7 +1,7 @@
 // Checks a session's `timeoutMs` through every client, with overlapping calls, faults, latency, aborts and a recovery.
 import { FreshReadSession, mayHaveBeenApplied } from '@freshread/client'
 import { FakeClock, createKubeServer } from '@freshread/mock-server'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { CLIENTS, SENDERS } from './wiring/senders.ts'
 
@@ -29,7 +29,7 @@ function startFault({ control }: ReturnType<typeof createKubeServer>, fault: (ty
 }
 
 it.each(CLIENTS)('through %s, calls end within timeoutMs, and say whether they were applied', async (client) => {
-  const property = fc.asyncProperty(scenario, async ({ timeoutMs, fault, calls }) => {
+  const property = fc.property(scenario, async ({ timeoutMs, fault, calls }) => {
     const clock = new FakeClock(0)
     const server = createKubeServer({ clock })
     onTestFinished(() => server.close())

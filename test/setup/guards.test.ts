@@ -31,6 +31,7 @@ test('undeclared warnings and interrupted properties fail their tests', () => {
     spy: 'passed',
     'after a spy': 'Error: Unexpected warning: disk full',
     'interrupted property': expect.stringContaining('Property interrupted'),
+    'hanging property': 'Error: Property failed after 1 tests',
     allowed: 'passed',
   })
   expect(file!.message).toContain('Unexpected warning: after the last test')

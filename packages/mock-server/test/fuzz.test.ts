@@ -16,9 +16,9 @@ const limits =
   fuzzMs > 0
     ? {
         numRuns: Number.MAX_SAFE_INTEGER,
-        interruptAfterTimeLimit: fuzzMs,
-        markInterruptAsFailure: false,
-        timeout: 10_000,
+        // The global plugins would fail the test when the time is up.
+        noGlobalPlugins: true,
+        plugins: [fc.interruptAfterTimeLimit(fuzzMs), fc.timeout(10_000)],
       }
     : { numRuns: 300 }
 const timeout = fuzzMs > 0 ? fuzzMs + 60_000 : undefined
@@ -491,7 +491,7 @@ describe('an arbitrary request', () => {
     async () => {
       const heap = new HeapWatch()
       await fc.assert(
-        fc.asyncProperty(request, async (given) => {
+        fc.property(request, async (given) => {
           const before = kv.revision
           const response = await send(given)
           const text = await textOf(response)

@@ -1,9 +1,10 @@
 // The legend and the metrics against the server's journal, in Chromium.
 import type { JournalEntry } from '@freshread/mock-server'
 import type { ServedKubeServer } from '@freshread/mock-server/http'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
+import { sample } from '../../../test/support/sample.ts'
 import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
 import { post, SECRETS } from './servers.ts'
 
@@ -124,7 +125,7 @@ describe.skipIf(!hasBrowser)('the metrics', () => {
       { weight: 1, arbitrary: fc.constantFrom(...Object.keys(clears)) },
     )
     const done: string[] = []
-    for (const batch of fc.sample(fc.array(name, { minLength: 6, maxLength: 12 }), { numRuns: 20, unbiased: true })) {
+    for (const batch of sample(fc.array(name, { minLength: 6, maxLength: 12 }), { numRuns: 20, unbiased: true })) {
       for (const each of batch) await operations[each]!()
       done.push(...batch)
       await expect.poll(() => figuresOn(page), { ...POLL, message: done.join(', ') }).toEqual(figuresOf(server))

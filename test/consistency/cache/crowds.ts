@@ -1,17 +1,7 @@
 // Scripts in which dozens of callers wait together, under a lag or a freeze that lasts minutes. Their sessions are small,
 // so that they keep folding their facts. Other scripts have a few callers at a time, and faults of seconds.
-import {
-  type Arbitrary,
-  array,
-  boolean,
-  constant,
-  constantFrom,
-  integer,
-  oneof,
-  record,
-  sample,
-  tuple,
-} from 'fast-check'
+import { type Arbitrary, array, boolean, constant, constantFrom, integer, oneof, record, tuple } from 'fast-check'
+import { sample } from '../../support/sample.ts'
 import { BATCH, NAMES, NAMESPACES } from './objects.ts'
 import { type CacheScript, cacheScriptOf } from './script.ts'
 import { type SequenceChoices, listBy, serviceOf, wait, writeBy } from './sequences.ts'

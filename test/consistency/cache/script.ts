@@ -1,17 +1,7 @@
 import type { SessionOptions } from '@freshread/client'
-import {
-  type Arbitrary,
-  array,
-  constant,
-  constantFrom,
-  integer,
-  oneof,
-  record,
-  sample,
-  tuple,
-  uniqueArray,
-} from 'fast-check'
+import { type Arbitrary, array, constant, constantFrom, integer, oneof, record, tuple, uniqueArray } from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
+import { sample } from '../../support/sample.ts'
 import { FORGERIES, PLAIN_WRITES, type ReadStep, type Step, UNCONFIRMED_WRITES } from './step.ts'
 import {
   type Sequence,

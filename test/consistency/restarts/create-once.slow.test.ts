@@ -2,7 +2,7 @@ import { FreshReadSession, KubeClient, type KubeObject, isAlreadyExists, mayHave
 import { attachFreshRead } from '@freshread/client/axios'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runUntilSettled } from '../stalls/servers.ts'
 import { axiosOf } from '../wiring/senders.ts'
@@ -44,7 +44,7 @@ describe.each(['axios', 'fetch'])('createOnce through %s', (transport) => {
   })
 
   it('succeeds for exactly the caller whose object is stored', async () => {
-    const property = fc.asyncProperty(scenarios, async ({ faults, callers, latencyMs, isFrozen }) => {
+    const property = fc.property(scenarios, async ({ faults, callers, latencyMs, isFrozen }) => {
       await using setup = start()
       const { server, create, run } = setup
       await server.ready()

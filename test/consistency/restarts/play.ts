@@ -2,8 +2,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { FreshReadSession } from '@freshread/client'
 import { FakeClock } from '@freshread/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
+import { sample } from '../../support/sample.ts'
 import { type ConfigMap, STACKS, pathOf } from './clients.ts'
 import { FailingServer, GATEWAY_PHASES, PHASES, type Phase, isGateway } from './failing-server.ts'
 import { TIMED_STACKS, playTimed } from './timed.ts'
@@ -50,7 +51,7 @@ export async function playOverSockets(
   const results: [CallResult, mayFail: boolean, isUnsent: boolean][] = []
   const violations: string[] = []
 
-  for (const [index, outage] of fc.sample(outages, { seed, numRuns: cases.length }).entries()) {
+  for (const [index, outage] of sample(outages, { seed, numRuns: cases.length }).entries()) {
     const { phase, first } = cases[index]!
     const early = [first, ...outage.alongside]
     const mustHold = waits && isGateway(phase)

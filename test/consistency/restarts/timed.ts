@@ -3,8 +3,9 @@ import { type Clock, FreshReadSession, KubeClient, type SessionOptions } from '@
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
 import { CoreV1Api, ServerConfiguration, createConfiguration } from '@kubernetes/client-node'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
+import { sample } from '../../support/sample.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
 import { SENDERS, type Wiring, axiosOf, httpLibraryOf } from '../wiring/senders.ts'
 import { type Client, type ConfigMap, STACKS, over, overCoreApi, overKubeClient, pathOf } from './clients.ts'
@@ -72,7 +73,7 @@ export async function playTimed(name: string, seed: number, mode: Mode = {}): Pr
     ),
   )
   const violations: string[] = []
-  for (const [index, workload] of fc.sample(workloads, { seed, numRuns: cases.length, unbiased: true }).entries()) {
+  for (const [index, workload] of sample(workloads, { seed, numRuns: cases.length, unbiased: true }).entries()) {
     const scenario = { ...cases[index]!, ...workload }
     const clock = new FakeClock(0)
     const found = await runUntilSettled(clock, playScenario(name, scenario, { ...options, clock }))

@@ -1,6 +1,7 @@
 import type { SessionOptions } from '@freshread/client'
-import { array, boolean, constantFrom, nat, oneof, record, sample, type Arbitrary } from 'fast-check'
+import { array, boolean, constantFrom, nat, oneof, record, type Arbitrary } from 'fast-check'
 import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
+import { sample } from '../../support/sample.ts'
 import { gatedVersionOf } from '../stalls/gate.ts'
 import { CLIENTS, type ClientName } from './clients.ts'
 import { NETWORK_FAULTS, type Delivery } from './network.ts'

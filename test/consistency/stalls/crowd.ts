@@ -1,8 +1,9 @@
 // Many users of one session each list their own write during one stall. The other programs send one read at a time, so
 // they cannot show that one read's failure sends the others to etcd.
 import { FreshReadSession, type KubeList, type KubeObject } from '@freshread/client'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
+import { sample } from '../../support/sample.ts'
 import { CLIENTS, type ClientName } from '../wiring/senders.ts'
 import { createClient } from './clients.ts'
 import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
@@ -40,7 +41,7 @@ export async function playCrowd(program: Program, server: Server, seed: number):
   network.begin(CACHED_LIST)
   await server.control('freeze')
   const thawed = delay(clock, STALL_MS).then(() => server.control('thaw'))
-  const users = fc.sample(user, { seed, numRuns: USERS, unbiased: true })
+  const users = sample(user, { seed, numRuns: USERS, unbiased: true })
   const violations = users.map(async ({ client, startMs, limit }, index) => {
     await delay(clock, startMs)
     const broken = await listOwnWrite({ client, limit, mayUnpin }, `crowd-${seed}-${index}`, server, session)
@@ -58,7 +59,7 @@ export async function playLateCrowd(program: Program, server: Server, seed: numb
   if (program.options.fallback === 'unpin') return []
   const { clock, network } = server
   const session = new FreshReadSession({ ...sessionOptionsOf(program), clock, warn() {} })
-  const stallMs = fc.sample(fc.integer({ min: STALL_MS, max: MAX_STALL_MS }), { seed, numRuns: 1, unbiased: true })[0]!
+  const stallMs = sample(fc.integer({ min: STALL_MS, max: MAX_STALL_MS }), { seed, numRuns: 1, unbiased: true })[0]!
   const missed = new Promise((resolve) => session.on('response', ({ status }) => status === 504 && resolve(status)))
   const user = fc.record({
     afterMs: fc.nat(stallMs - BLOCK_TIMEOUT_MS),
@@ -69,7 +70,7 @@ export async function playLateCrowd(program: Program, server: Server, seed: numb
   await server.control('freeze')
   const thawed = delay(clock, stallMs).then(() => server.control('thaw'))
   const first = listOwnWrite({ client: 'fetch', limit: undefined }, `first-${seed}`, server, session)
-  const users = fc.sample(user, { seed, numRuns: USERS, unbiased: true })
+  const users = sample(user, { seed, numRuns: USERS, unbiased: true })
   const names = users.map((_, index) => `late-${seed}-${index}`)
   const violations = users.map(async ({ afterMs, limit }, index) => {
     const client = CLIENTS[index % CLIENTS.length]!

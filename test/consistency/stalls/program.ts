@@ -1,6 +1,7 @@
 import type { SessionOptions } from '@freshread/client'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
+import { sample } from '../../support/sample.ts'
 import { gatedVersionOf } from './gate.ts'
 
 /** The state of the server during one episode. */
@@ -166,7 +167,7 @@ export function programOf(seed: number, options: ProgramOptions = OPTIONS[seed %
     isPerRequest: constantFrom(false, false, true),
   })
   const program = {
-    ...fc.sample(generated, { seed, numRuns: 1, unbiased: true })[0]!,
+    ...sample(generated, { seed, numRuns: 1, unbiased: true })[0]!,
     server: serverVersions[seed % serverVersions.length]!,
     options,
   }
@@ -180,7 +181,7 @@ const writeLimit: fc.Arbitrary<Limit> = record({
 
 function withWriteLimits(program: Program, seed: number): Program {
   const episodes = program.episodes.map((each, index) => {
-    const limits = fc.sample(writeLimit, { seed: seed + index, numRuns: each.steps.length, unbiased: true })
+    const limits = sample(writeLimit, { seed: seed + index, numRuns: each.steps.length, unbiased: true })
     return { ...each, steps: each.steps.map((original) => ({ ...original, writeLimit: limits.pop() })) }
   })
   return { ...program, episodes }
@@ -188,7 +189,7 @@ function withWriteLimits(program: Program, seed: number): Program {
 
 function withForeignWrites(program: Program, seed: number): Program {
   const numRuns = program.episodes.flatMap(({ steps }) => steps).length
-  const choices = fc.sample(constantFrom(false, false, true), { seed, numRuns, unbiased: true })
+  const choices = sample(constantFrom(false, false, true), { seed, numRuns, unbiased: true })
   const episodes = program.episodes.map((each) => ({
     ...each,
     steps: each.steps.map((original) => ({ ...original, hasForeignWrite: choices.pop()! })),
@@ -222,7 +223,7 @@ export function withSteadyLag(program: Program, seed: number): Program {
     steps: array(stepUnderSteadyLag, { minLength: 5, maxLength: 5 }),
     isRested: constantFrom(false, false, true),
   })
-  const episodes = fc.sample(lagging, { seed, numRuns: 2, unbiased: true }).map((each, first) => ({
+  const episodes = sample(lagging, { seed, numRuns: 2, unbiased: true }).map((each, first) => ({
     ...each,
     steps: each.steps.map((original, index) => ({ ...original, isBusy: (first + index) % 2 === 0 })),
   }))

@@ -3,9 +3,10 @@ import { FreshReadSession, type KubeList, type KubeObject } from '@freshread/cli
 import { MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { HttpRequest } from '../../../packages/client/test/support/http-clients.ts'
+import { sample } from '../../support/sample.ts'
 import { BALANCED_CLIENTS, type BalancedName, openClient } from './balanced-clients.ts'
 import type { Balancing } from './balancer.ts'
 import { BLOCK_TIMEOUT_MS, type Handler } from './network.ts'
@@ -50,7 +51,7 @@ interface PlayOptions {
 /** Runs one workload through each client, and returns the violations. */
 export async function playStalledReplica(by: Balancing, seed: number, options: PlayOptions = {}): Promise<string[]> {
   const { isLate = by === 'connection' && seed % 2 === 1, isStrict = false, clients = BALANCED_CLIENTS } = options
-  const samples = fc.sample(workloads, { seed, numRuns: BALANCED_CLIENTS.length, unbiased: true })
+  const samples = sample(workloads, { seed, numRuns: BALANCED_CLIENTS.length, unbiased: true })
   const violations: string[] = []
   for (const client of clients) {
     const run = { ...samples[BALANCED_CLIENTS.indexOf(client)]!, by, client, isLate }

@@ -32,14 +32,14 @@ describe('isLinearizable', () => {
     expect(isLinearizable(undefined, operations)).toBe(right)
   })
 
-  it('accepts any history of a single register, however its operations overlap', () => {
+  it('accepts any history of a single register, however its operations overlap', async () => {
     const done = record({
       writes: constantFrom(true, false),
       value: constantFrom('a', 'b', 'c'),
       before: nat(5),
       after: nat(5),
     })
-    assert(
+    await assert(
       property(array(done, { maxLength: 60 }), shuffledSubarray([...Array(60).keys()]), (all, order) => {
         let state: Value
         const operations = all.map(({ writes, value, before, after }, i) => {

@@ -1,4 +1,5 @@
-import { array, constantFrom, nat, oneof, record, sample, type Arbitrary } from 'fast-check'
+import { array, constantFrom, nat, oneof, record, type Arbitrary } from 'fast-check'
+import { sample } from '../../support/sample.ts'
 import { type Fault, FAULTS } from './cluster.ts'
 
 /** A read's resourceVersion semantics: unset, "0", NotOlderThan or Exact. */

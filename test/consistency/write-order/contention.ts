@@ -2,9 +2,10 @@
 import { FreshReadSession } from '@freshread/client'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { Send } from '../../../packages/client/test/support/http-clients.ts'
+import { sample } from '../../support/sample.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
 import type { Wiring } from '../wiring/senders.ts'
 import { Network } from './network.ts'
@@ -34,7 +35,7 @@ export function arrivalsOf(seed: number): Arrivals {
     pausesMs: fc.array(pauseMs, { minLength: UPDATES, maxLength: UPDATES }),
     latenciesMs: fc.array(fc.integer({ min: 180, max: 220 }), { minLength: 7, maxLength: 7 }),
   })
-  return fc.sample(arrivals, { seed, numRuns: 1, unbiased: true })[0]!
+  return sample(arrivals, { seed, numRuns: 1, unbiased: true })[0]!
 }
 
 /** Returns the number of calls that had a conflict in every attempt, and the counter's final value. */

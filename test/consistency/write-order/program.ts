@@ -1,5 +1,6 @@
 // Generates overlapping writes to a few Deployments and a Lease, and the faults that they meet.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
+import { sample } from '../../support/sample.ts'
 
 export const DEPLOYMENTS = ['a', 'b', 'c'] as const
 /** The name of the Lease. Its writes are ordered too, but are exempt from `maxConcurrentWrites`. */
@@ -59,5 +60,5 @@ export function programOf(seed: number): Program {
     retryAfterSeconds: constantFrom(1, 2, 4),
     maxConcurrentWrites: seed % 4 >= 2 ? constantFrom(1, 2, DEPLOYMENTS.length) : constant(undefined),
   })
-  return fc.sample(programs, { seed, numRuns: 1, unbiased: true })[0]!
+  return sample(programs, { seed, numRuns: 1, unbiased: true })[0]!
 }

@@ -4,7 +4,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { KubernetesObjectApi, ServerConfiguration, createConfiguration } from '@kubernetes/client-node'
 import { AxiosError, create } from 'axios'
 import axiosRetry from 'axios-retry'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { describe, expect, it, vi } from 'vitest'
@@ -260,7 +260,7 @@ async function check(client: string, { options, calls, results, closeMs }: Progr
 
 it.each(Object.keys(CLIENTS))('after session.close(), nothing is sent or left waiting through %s', async (client) => {
   let endedWaits = 0
-  const property = fc.asyncProperty(programs, async (program) => void (endedWaits += await check(client, program)))
+  const property = fc.property(programs, async (program) => void (endedWaits += await check(client, program)))
   await fc.assert(property, { numRuns: 60 })
   expect(endedWaits).toBeGreaterThan(10)
 })

@@ -1,4 +1,4 @@
-import { assert, asyncProperty, array, constantFrom } from 'fast-check'
+import { array, assert, constantFrom, property } from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 import {
@@ -371,7 +371,7 @@ describe.each([
       { minLength: 5, maxLength: 30 },
     )
     await assert(
-      asyncProperty(steps, async (script) => {
+      property(steps, async (script) => {
         await cluster.close()
         cluster = await startCluster()
         const writer = clientOf(cluster).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })

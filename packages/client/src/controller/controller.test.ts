@@ -1,4 +1,4 @@
-import { array, assert, asyncProperty, constantFrom } from 'fast-check'
+import { array, assert, constantFrom, property } from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import {
   BASE,
@@ -123,7 +123,7 @@ describe('a controller', () => {
     const made = (): ConfigMap[] => informer.store.list().filter(({ metadata }) => metadata.name !== 'a')
     let informer: Informer<ConfigMap>
     await assert(
-      asyncProperty(steps, async (script) => {
+      property(steps, async (script) => {
         stop.abort()
         await cluster.close()
         cluster = await startCluster()

@@ -1,5 +1,5 @@
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
-import { array, assert, asyncProperty, constantFrom } from 'fast-check'
+import { array, assert, constantFrom, property } from 'fast-check'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { BASE, type Cluster, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import {
@@ -201,7 +201,7 @@ describe('withFinalizer', () => {
   it('covers every side effect and keeps other finalizers, whatever happens around its requests', async () => {
     const faults = array(constantFrom('none', 'add finalizer', 'delete', 'refuse', 'lose response'), { maxLength: 10 })
     const other = secrets(otherClient)
-    const property = asyncProperty(faults, async ([...script]) => {
+    const scenario = property(faults, async ([...script]) => {
       const foreign = ['example.com/other']
       const name = (await other.create({ metadata: { generateName: 's-', finalizers: foreign } })).metadata!.name!
       const stored = async () => (await other.get(name)).metadata!
@@ -231,7 +231,7 @@ describe('withFinalizer', () => {
       }
       expect(new Set((await stored()).finalizers)).toEqual(new Set(foreign))
     })
-    await assert(property, { numRuns: 20, examples: [[['none', 'add finalizer']], [['none', 'delete']]] })
+    await assert(scenario, { numRuns: 20, examples: [[['none', 'add finalizer']], [['none', 'delete']]] })
   })
 
   it('keeps the finalizer while cleanup requeues or is aborted, and leaves a recreated object alone', async () => {

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { FakeClock } from '@freshread/core/testing'
-import { array, assert, asyncProperty, constantFrom, nat, tuple } from 'fast-check'
+import { array, assert, constantFrom, nat, property, tuple } from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { item, manualServer, track } from '../../test/support/stubs/manual-server.ts'
 import { Controller, Informer, type KubeObject, type ObjectControllerOptions } from '../index.ts'
@@ -178,7 +178,7 @@ it('the queue loses no key, repeats none, and lets at most four overtake the bac
     size: 'max',
   })
   await assert(
-    asyncProperty(steps, async (script) => {
+    property(steps, async (script) => {
       const clock = new FakeClock()
       const queue = new WorkQueue(clock, { baseDelayMs: 10, maxDelayMs: 100 }, () => {})
       queue.limitRetries(0.1)

@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
 import { systemClock } from './clock.ts'
 import { CONSOLE, logWarning, shareLoggedWarnings, warnOnce } from './warnings.ts'
@@ -52,8 +52,8 @@ it('starts again for a replaced console.warn', () => {
   })
 })
 
-it('keeps to its rate, and logs or counts every warning', () => {
-  fc.assert(
+it('keeps to its rate, and logs or counts every warning', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(200_000), fc.nat(120))), (bursts) => {
       const { lines, time, session } = setUp()
       let total = 0
@@ -69,8 +69,8 @@ it('keeps to its rate, and logs or counts every warning', () => {
   )
 })
 
-it('logs any text as one short line that keeps its remedy', () => {
-  fc.assert(
+it('logs any text as one short line that keeps its remedy', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary-ascii' }), fc.nat(2000), (text, times) => {
       const { lines, session } = setUp()
       logWarning(session, 'a', `Problem ${`${text}\u009b\u2028\u202e`.repeat(times)}; remedy`)

@@ -1,16 +1,5 @@
 import { once } from 'node:events'
-import {
-  array,
-  assert,
-  asyncProperty,
-  constantFrom,
-  integer,
-  nat,
-  property,
-  string,
-  tuple,
-  uniqueArray,
-} from 'fast-check'
+import { array, assert, constantFrom, integer, nat, property, string, tuple, uniqueArray } from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { breakConnection } from '../../test/support/clusters/cluster.ts'
 import { mapsOf, operatorCluster, secretsOf } from '../../test/support/clusters/operator-cluster.ts'
@@ -79,8 +68,8 @@ function setUp(workMs = 300) {
 }
 
 describe('the assignment', () => {
-  it('is even, and the same for any order of replicas', () => {
-    assert(
+  it('is even, and the same for any order of replicas', async () => {
+    await assert(
       property(uniqueArray(string(), { minLength: 1 }), integer({ min: 1, max: 128 }), (replicas, shards) => {
         const holders = assignShards(replicas, shards)
         const loads = replicas.map((replica) => holders.filter((holder) => holder === replica).length)
@@ -262,7 +251,7 @@ it('no key runs in two places, gets two children or is left behind, whatever hap
   )
   const scripts = array(tuple(actions, nat(5), constantFrom(0, 200, 1500, 5000)), { minLength: 8, maxLength: 14 })
   await assert(
-    asyncProperty(scripts, async (script) => {
+    property(scripts, async (script) => {
       const { clock, server, start, kill, create, owners, violations, close } = setUp()
       const replicas = [start(3)]
       const names: string[] = []

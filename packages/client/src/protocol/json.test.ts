@@ -2,9 +2,9 @@ import { array, assert, bigInt, integer, jsonValue, property, string } from 'fas
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { cloneValue, copyJson, isEqualJson, parseJson, stringifyJson, toJsonText } from './json.ts'
 
-it('round-trips any int64, directly and through a clone', () => {
+it('round-trips any int64, directly and through a clone', async () => {
   const int64 = bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n })
-  assert(
+  await assert(
     property(array(int64), int64, string(), (list, one, prefix) => {
       const text = `{"s":${JSON.stringify(`${prefix}:${one},`)},"list":[${list.join()}],"__proto__":{"n":${one}},"f":0.12345678901234568}`
       const value = parseJson(text)
@@ -53,8 +53,8 @@ it('follows items that moved in an array', () => {
   expect(stringifyJson(structuredClone(items).slice(1), items).text).toBe('[{"id":9007199254740997}]')
 })
 
-it('copies, compares and writes any value at any depth as the built-in functions would', () => {
-  assert(
+it('copies, compares and writes any value at any depth as the built-in functions would', async () => {
+  await assert(
     property(jsonValue(), integer({ min: 0, max: 9000 }), (inner, depth) => {
       const text = `${'[0,{"a":'.repeat(depth / 2)}${JSON.stringify(inner)}${',"b":[]}]'.repeat(depth / 2)}`
       const value = JSON.parse(text)

@@ -35,7 +35,7 @@ function outcome(match: () => boolean) {
   }
 }
 
-it("accepts and matches what the server's parser does", () => {
+it("accepts and matches what the server's parser does", async () => {
   const labelSets = dictionary(key, constantFrom('', 'x', '7', '10', '9'.repeat(20)))
   const agrees = property(array(term, { maxLength: 3 }), labelSets, (terms, labels) => {
     const selector = terms.join()
@@ -43,7 +43,7 @@ it("accepts and matches what the server's parser does", () => {
       outcome(() => LabelSelector.parse(selector).matches(labels)),
     )
   })
-  assert(agrees, { numRuns: 2000 })
+  await assert(agrees, { numRuns: 2000 })
 })
 
 it('parses a selector of 400 kB, which a quadratic parser needs a minute for', () => {

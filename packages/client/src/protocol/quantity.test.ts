@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatQuantity, parseQuantity } from './quantity.ts'
 import recorded from '../../test/fixtures/recorded-quantities.json' with { type: 'json' }
@@ -28,7 +28,7 @@ describe('as apimachinery does', () => {
   })
 })
 
-it('a formatted number is parsed to the same number', () => {
+it('a formatted number is parsed to the same number', async () => {
   const numbers = fc.oneof(
     fc.maxSafeInteger(),
     fc.maxSafeInteger().map((nanos) => Number(`${nanos}e-9`)),
@@ -38,7 +38,7 @@ it('a formatted number is parsed to the same number', () => {
   const property = fc.property(numbers, fc.constantFrom(...FORMATS), (value, format) => {
     expect(parseQuantity(formatQuantity(value, format))).toBe(value)
   })
-  fc.assert(property, { numRuns: 2000 })
+  await fc.assert(property, { numRuns: 2000 })
 })
 
 it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { BASE, startCluster } from '../../test/support/clusters/cluster.ts'
 import { isPossibleResource } from './core-resources.ts'
@@ -27,8 +27,8 @@ const paths = joined(
   fc.constantFrom('', '?watch=1', '?limit=500&resourceVersion=0'),
 )
 
-it('parses a request behind a prefix that Kubernetes could not serve as it does without one', () => {
-  fc.assert(
+it('parses a request behind a prefix that Kubernetes could not serve as it does without one', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom('GET', 'POST', 'PUT', 'PATCH', 'DELETE'), prefixes, paths, (method, prefix, path) => {
       const server = `https://h${prefix}`
       expect(parseRequest(method, server + path)).toEqual({ ...parseRequest(method, `https://h${path}`), server })

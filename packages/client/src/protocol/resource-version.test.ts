@@ -28,8 +28,8 @@ describe('resource versions', () => {
     },
   )
 
-  it('orders as numbers of any length do', () => {
-    assert(
+  it('orders as numbers of any length do', async () => {
+    await assert(
       property(bigInt({ min: 1n, max: 10n ** 30n }), bigInt({ min: 1n, max: 10n ** 30n }), (a, b) => {
         expect(Math.sign(compareResourceVersions(String(a), String(b))!)).toBe(a < b ? -1 : a > b ? 1 : 0)
         expect(newerOf(String(a), String(b))).toBe(String(a > b ? a : b))

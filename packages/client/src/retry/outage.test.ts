@@ -1,7 +1,8 @@
 import { FakeClock } from '@freshread/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import isNetworkError from 'is-network-error'
 import { describe, expect, it, vi } from 'vitest'
+import { sample } from '../../../../test/support/sample.ts'
 import { BASE } from '../../test/support/stubs/scripted-session.ts'
 import { type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
@@ -170,7 +171,7 @@ describe('waiting calls', () => {
       downMs: fc.integer({ min: 1, max: 40_000 }),
       abortMs: fc.nat(10_000),
     })
-    const property = fc.asyncProperty(cases, async ({ calls, downMs, abortMs }) => {
+    const property = fc.property(cases, async ({ calls, downMs, abortMs }) => {
       const { kube, clock, sent, runAll } = start([downUntil(downMs)])
       const stop = new AbortController()
       clock.setTimeout(() => stop.abort('stop'), abortMs)
@@ -206,7 +207,7 @@ describe('waiting calls', () => {
 })
 
 it('finishes nearly all of a burst of which a server throttles 70% at random', async () => {
-  const draws = fc.sample(fc.nat(999), { seed: 1, numRuns: 10_000, unbiased: true })
+  const draws = sample(fc.nat(999), { seed: 1, numRuns: 10_000, unbiased: true })
   const random = () => draws.pop()! / 1000
   const { maps, runAll } = start([() => ({ ...(random() < 0.7 ? THROTTLED : OK), after: 5 })], {}, { random })
   const ends = await runAll(

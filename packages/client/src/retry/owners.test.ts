@@ -1,6 +1,6 @@
 // The rules that hold because one loop owns each request. test/consistency/operations runs every operation through them.
 import { FakeClock } from '@freshread/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { BASE, OBJECT } from '../../test/support/stubs/scripted-session.ts'
 import { type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
@@ -87,7 +87,7 @@ describe('a read that succeeds alone and with waitForServerMs: 0', () => {
     { waitForServerMs: 1000 },
     { waitForServerMs: 10_000 },
   ])('also succeeds with %j', async (options) => {
-    const property = fc.asyncProperty(cases, async (given) => {
+    const property = fc.property(cases, async (given) => {
       // Queues pace the retries after a 429, so only one read then has a schedule that can be compared.
       const input = given.throttledMs ? { ...given, startsMs: [0] } : given
       const plain = await successes(input, { share: false, waitForServerMs: 0 })

@@ -1,5 +1,5 @@
 import { FakeClock } from '@freshread/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { settle } from '../../test/support/clusters/cluster.ts'
 import { GENERATED, startLagging } from '../../test/support/clusters/lagging-cluster.ts'
@@ -270,7 +270,7 @@ it('keeps its maximum, the order and its places under any failures and aborts', 
     firstResult: fc.constantFrom(200, 200, 429, 409, 502, 'throw'),
   })
   const plans = fc.array(plan, { minLength: 10, maxLength: 20 })
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.integer({ min: 1, max: 6 }),
     fc.constantFrom(0, 60_000),
     plans,

@@ -1,6 +1,6 @@
 // Under lag, reordered responses, concurrent readers and aborts, a view with namespaceSelector or shardSelector is
 // never older than its session, converges on the server's state, and keeps no watch that it does not need.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
 import { FreshReadSession, KubeCache, KubeClient } from '../../src/index.ts'
 import { delay } from '../../src/lib/clock.ts'
@@ -206,5 +206,5 @@ async function play({ sharding, isSubscribed, initialLagMs, responseDelays, step
 }
 
 it('keeps the guarantees while namespaces join and leave', { timeout: 60_000 }, async () => {
-  await fc.assert(fc.asyncProperty(scenario, play), { numRuns: 20 })
+  await fc.assert(fc.property(scenario, play), { numRuns: 20 })
 })

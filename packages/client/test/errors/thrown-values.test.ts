@@ -1,7 +1,7 @@
 // Whatever an application's function throws, the client passes on that value and keeps running.
 import { inspect } from 'node:util'
 import axios from 'axios'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { admissionWebhook } from '../../src/extension.ts'
 import { conversionWebhook } from '../../src/extension/webhooks/conversion.ts'
@@ -37,7 +37,7 @@ interface Thrower {
 function forAnyValue(test: (thrower: Thrower) => Promise<void>): Promise<void> {
   // The test runner cannot print every value, so a function hides it.
   const hidden = thrownValues.map((value) => () => value)
-  const property = fc.asyncProperty(hidden, (reveal) => {
+  const property = fc.property(hidden, (reveal) => {
     const value = reveal()
     const thrower = (): never => {
       thrower.calls++

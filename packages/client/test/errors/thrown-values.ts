@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const fail = (): never => {
   throw new Error('The thrown value was inspected without care')

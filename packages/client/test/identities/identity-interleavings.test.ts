@@ -1,7 +1,7 @@
 // Under any interleaving of users, retries, refreshes, shared reads and aborts, nothing crosses between users.
 import { setImmediate } from 'node:timers/promises'
 import type { TLSSocket } from 'node:tls'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { WebSocketServer } from 'ws'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
@@ -139,7 +139,7 @@ async function checkInterleavings(
     for (let tick = 0; tick < count; tick++) await setImmediate()
   }
   const seen = { successes: 0, shared: 0, retries: 0 }
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(call, { minLength: 6, maxLength: 14 }),
     fc.array(fc.record({ ticks, fault })),
     async (calls, script) => {

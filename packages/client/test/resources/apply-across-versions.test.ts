@@ -1,6 +1,6 @@
 // Server-side applies through the conversion functions of defineResource, while managers use different versions.
 import { createKubeServer } from '@freshread/mock-server'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { defineResource } from '../../src/extension.ts'
@@ -80,7 +80,7 @@ test('each apply stores exactly its manifest, with defaults', async () => {
   let count = 0
 
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(manifest, fc.boolean()), { minLength: 2, maxLength: 4 }), async (steps) => {
+    fc.property(fc.array(fc.tuple(manifest, fc.boolean()), { minLength: 2, maxLength: 4 }), async (steps) => {
       const metadata = { name: `app-${count++}` }
       const user = { fieldManager: 'user' }
       for (const [spec, usesV1] of steps) {

@@ -5,7 +5,7 @@
  * `kept`, and the hand-written webhook has its own annotations.
  * `KUBE_API=http://127.0.0.1:18080` uses a real server.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { z } from 'zod'
 import { type Kept, admissionWebhook, defineResource } from '../../src/extension.ts'
@@ -219,17 +219,15 @@ test('defineResource stores and returns the same values as a hand-written webhoo
   const schemas = fc.array(generatedField, { minLength: 1, maxLength: 4 })
   const histories = fc.array(fc.array(generatedWrite, { minLength: 3, maxLength: 6 }), { minLength: 1, maxLength: 4 })
   await fc.assert(
-    fc
-      .asyncProperty(schemas, histories, async (fields, objects) => {
-        const [actual, expected] = await Promise.all([install(fields, false), install(fields, true)])
-        for (const [index, writes] of objects.entries()) {
-          for (const [step, write] of writes.entries()) {
-            const run = (clients: typeof actual) => outcomeOf(clients, fields, `app-${index}`, write, step)
-            expect(await run(actual), `app-${index}, write ${step}`).toEqual(await run(expected))
-          }
+    fc.property(schemas, histories, async (fields, objects) => {
+      const [actual, expected] = await Promise.all([install(fields, false), install(fields, true)])
+      for (const [index, writes] of objects.entries()) {
+        for (const [step, write] of writes.entries()) {
+          const run = (clients: typeof actual) => outcomeOf(clients, fields, `app-${index}`, write, step)
+          expect(await run(actual), `app-${index}, write ${step}`).toEqual(await run(expected))
         }
-      })
-      .afterEach(() => cluster.reset()),
-    { numRuns: 40 },
+      }
+    }),
+    { numRuns: 40, plugins: [fc.afterEach(() => cluster.reset())] },
   )
 })

@@ -1,8 +1,9 @@
 // Random schemas, each written in zod and in valibot, with values on both sides of its constraints. The values avoid the
 // differences that resource-schemas.real.test.ts lists.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import * as v from 'valibot'
 import { z } from 'zod'
+import { sample } from '../../../../test/support/sample.ts'
 
 export interface RandomSchema {
   readonly zod: z.ZodType
@@ -168,7 +169,7 @@ function optional(schema: RandomSchema): RandomSchema {
 function withDefault([schema, seed]: readonly [RandomSchema, number]): RandomSchema {
   const { zod, valibot } = schema
   if (zod.safeParse({}).success) return { ...schema, zod: zod.prefault({}), valibot: v.optional(valibot, {}) }
-  const samples = fc.sample(schema.values, { seed, numRuns: 8 }).map((value) => zod.safeParse(value).data)
+  const samples = sample(schema.values, { seed, numRuns: 8 }).map((value) => zod.safeParse(value).data)
   const value = samples.find((sample) => sample !== undefined && sample !== null)
   return value === undefined ? schema : { ...schema, zod: zod.default(value), valibot: v.optional(valibot, value) }
 }

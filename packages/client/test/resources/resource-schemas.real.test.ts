@@ -3,10 +3,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { createKubeServer } from '@freshread/mock-server'
 import { toStandardJsonSchema } from '@valibot/to-json-schema'
-import fc from 'fast-check'
 import * as v from 'valibot'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
+import { sample } from '../../../../test/support/sample.ts'
 import { type DefinedResource, builtIn, defineResource } from '../../src/extension.ts'
 import { SCHEMAS } from '../../src/extension/resource/built-in.generated.ts'
 import type { Version } from '../../src/extension/resource/resource-types.ts'
@@ -48,7 +48,7 @@ function parse(schema: Version['spec'], spec: unknown): unknown {
 }
 
 describe('random schemas', () => {
-  const schemas = fc.sample(randomSchema, 100)
+  const schemas = sample(randomSchema, { numRuns: 100 })
   // One CRD holds all the schemas, as optional fields.
   const fields = <T>(select: (schema: (typeof schemas)[number]) => T): Record<string, T> =>
     Object.fromEntries(schemas.map((schema, index) => [`f${index}`, select(schema)]))
@@ -60,7 +60,7 @@ describe('random schemas', () => {
     const store = await serverOf(schema)
     const results = []
     for (const [field, random] of Object.entries(fields((each) => each))) {
-      const specs = fc.sample(random.values, 12).map((value) => ({ [field]: value }))
+      const specs = sample(random.values, { numRuns: 12 }).map((value) => ({ [field]: value }))
       const compare = async (spec: object) => ({
         random,
         spec,

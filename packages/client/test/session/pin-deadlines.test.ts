@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { delay } from '../../src/lib/clock.ts'
 import { withDeadline } from '../../src/lib/deadline.ts'
@@ -192,7 +192,7 @@ it.each(transports)('a read succeeds despite a stalled cache with $name', { time
     [frozen(server, CONFIG_MAPS, 4000)],
     [frozen(server, `${CONFIG_MAPS}/a`, 5000)],
   ])
-  const property = fc.asyncProperty(scenarios, (scenario) => check(adapter, scenario))
+  const property = fc.property(scenarios, (scenario) => check(adapter, scenario))
   await fc.assert(property, { examples, numRuns: examples.length + (isMain ? 150 : 12) })
 })
 

@@ -1,4 +1,4 @@
-import { array, assert, asyncProperty, constantFrom, nat, record } from 'fast-check'
+import { array, assert, constantFrom, nat, property, record } from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { wrapFetch, type Fetch } from '../../src/adapters/fetch/fetch.ts'
 import { FreshReadSession } from '../../src/session/fresh-read-session.ts'
@@ -140,7 +140,7 @@ const direct =
 describe('a read through a session', () => {
   it('never shows a state older than the session’s last acknowledged write or delete', async () => {
     await assert(
-      asyncProperty(steps, async (script) => {
+      property(steps, async (script) => {
         const cluster = await startCluster({ replicas: 2 })
         try {
           const clients = Array.from({ length: SESSIONS }, () =>

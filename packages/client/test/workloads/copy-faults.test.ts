@@ -12,7 +12,7 @@ import { setImmediate } from 'node:timers/promises'
 import { FakeClock } from '@freshread/core/testing'
 import type { Images } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { packTar } from 'modern-tar'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { externalTool, reportMissingTool } from '../../../../test/support/external-tool.ts'
@@ -263,7 +263,7 @@ it('exactly the files that arrived whole remain, wherever the archive is skipped
   const file = fc.record({ size: fc.constantFrom(0, 1, 512, 700, 40_000, 300_000), isSkipped: fc.boolean() })
   const cut = fc.option(fc.nat(99), { freq: 3 })
   const chunkSize = fc.constantFrom(999, 10_240, 2 ** 20)
-  const property = fc.asyncProperty(fc.array(file, { maxLength: 12 }), cut, chunkSize, async (rest, percent, step) => {
+  const property = fc.property(fc.array(file, { maxLength: 12 }), cut, chunkSize, async (rest, percent, step) => {
     let offset = 0
     const files = [{ size: 1, isSkipped: false }, ...rest].map(({ size, isSkipped }, index) => {
       const end = offset + 512 + size

@@ -25,8 +25,8 @@ describe('deepEqual', () => {
     expect(deepEqual(a, b)).toBe(same)
   })
 
-  it('treats a value as equal to its copy, and unequal to different values', () => {
-    fc.assert(
+  it('treats a value as equal to its copy, and unequal to different values', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         expect(deepEqual(a, structuredClone(a))).toBe(true)
         expect(deepEqual(a, b)).toBe(deepEqual(b, a))
@@ -37,9 +37,9 @@ describe('deepEqual', () => {
 })
 
 describe('withPartsOf', () => {
-  it('returns an equal value that reuses the matching parts of the other value', () => {
+  it('returns an equal value that reuses the matching parts of the other value', async () => {
     const small = fc.jsonValue({ maxDepth: 3 })
-    fc.assert(
+    await fc.assert(
       fc.property(small, small, small, (a, b, shared) => {
         const before = { a, shared, list: [shared, a] }
         const after = { b, shared, list: [shared, b] }

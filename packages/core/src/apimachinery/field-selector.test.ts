@@ -36,8 +36,8 @@ describe('FieldSelector', () => {
     value: fc.string({ unit: fc.constantFrom('a', '=', ',', '\\', '!', ' ') }),
   })
 
-  it('prints an equivalent selector', () => {
-    fc.assert(
+  it('prints an equivalent selector', async () => {
+    await fc.assert(
       fc.property(fc.array(requirement, { maxLength: 4 }), (requirements) => {
         const again = FieldSelector.parse(String(new FieldSelector(requirements)))
         expect(again.requirements).toHaveLength(requirements.length)

@@ -18,8 +18,8 @@ describe('goQuote', () => {
     expect(goQuote(text)).toBe(quoted)
   })
 
-  it('quotes ASCII as valid JSON, except for Go-only escapes', () => {
-    fc.assert(
+  it('quotes ASCII as valid JSON, except for Go-only escapes', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[ -~\n\t]*$/), (text) => {
         expect(JSON.parse(goQuote(text))).toBe(text)
       }),

@@ -31,8 +31,8 @@ const values = fc.letrec((tie) => ({
 })).value
 
 describe('JSON with 64-bit integers', () => {
-  it('survives a round trip', () => {
-    fc.assert(
+  it('survives a round trip', async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         expect(parseJSON(goJSON(value))).toEqual(value)
       }),
@@ -58,16 +58,16 @@ describe('JSON with 64-bit integers', () => {
     expect(untypedNumber(literal)).toBe(value)
   })
 
-  it('is printed as JSON.stringify prints it', () => {
-    fc.assert(
+  it('is printed as JSON.stringify prints it', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(printJSON(value)).toBe(JSON.stringify(value))
       }),
     )
   })
 
-  it('is parsed as JSON.parse parses it', () => {
-    fc.assert(
+  it('is parsed as JSON.parse parses it', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent)
         expect(readJSON(text, Number)).toEqual(JSON.parse(text))
@@ -75,8 +75,8 @@ describe('JSON with 64-bit integers', () => {
     )
   })
 
-  it('is indented as JSON.stringify indents it', () => {
-    fc.assert(
+  it('is indented as JSON.stringify indents it', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(indentJSON(JSON.stringify(value))).toBe(JSON.stringify(value, null, 2))
       }),
@@ -98,8 +98,8 @@ describe('JSON with 64-bit integers', () => {
 })
 
 describe('copyJSON', () => {
-  it('returns the same copy as structuredClone', () => {
-    fc.assert(
+  it('returns the same copy as structuredClone', async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         const copy = copyJSON(value)
         expect(copy).toEqual(value)

@@ -88,8 +88,8 @@ const requirement = fc
 const labels: fc.Arbitrary<LabelSet> = fc.dictionary(identifier, labelValue)
 
 describe('LabelSelector', () => {
-  it('prints an equivalent selector', () => {
-    fc.assert(
+  it('prints an equivalent selector', async () => {
+    await fc.assert(
       fc.property(fc.array(requirement, { maxLength: 4 }), fc.array(labels), (requirements, sets) => {
         const selector = new LabelSelector(requirements)
         const again = LabelSelector.parse(String(selector))
@@ -124,7 +124,7 @@ describe('LabelSelector', () => {
     expect(LabelSelector.parse(text).matches(set)).toBe(expected)
   })
 
-  it('matches only if every requirement is met', () => {
+  it('matches only if every requirement is met', async () => {
     const key = fc.constantFrom('a', 'b', 'c', '__proto__')
     const value = fc.constantFrom('0', '1', '2')
     const requirement = fc.oneof(
@@ -138,7 +138,7 @@ describe('LabelSelector', () => {
     const labels = fc
       .uniqueArray(fc.tuple(key, value), { selector: ([name]) => name })
       .map((all) => Object.fromEntries(all))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(requirement, { maxLength: 4 }), labels, (some, set) => {
         const many = Array.from({ length: 20 }, (_, i) => some[i % some.length]).filter((one) => one !== undefined)
         expect(new LabelSelector(many).matches(set)).toBe(some.every((one) => one.matches(set)))

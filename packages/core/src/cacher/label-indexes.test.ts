@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { LabelSelector } from '../apimachinery/label-selector.ts'
 import { SelectionPredicate } from '../storage/selection-predicate.ts'
@@ -38,14 +38,14 @@ describe('a label index', () => {
   })
 })
 
-it('contains every matching object after any sequence of changes', () => {
+it('contains every matching object after any sequence of changes', async () => {
   const values = ['x', 'y', undefined]
   const change = fc.record({
     at: fc.nat(many - 1),
     value: fc.constantFrom(...values, 'deleted'),
     replace: fc.boolean(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 30 }), (changes) => {
       const storage = new WatchCacheStorage({ snapshots: false })
       const made = (i: number, version: number, value?: string) =>

@@ -52,7 +52,7 @@ describe('A cache under random operations', () => {
     ['with a history of ten events', { history: { capacity: 10, lowerBoundCapacity: 10, upperBoundCapacity: 10 } }],
   ])('returns only results that match the model, %s [slow]', async (_name, tuning) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.oneof(...steps), { maxLength: 60, size: 'max' }), async (sequence) => {
+      fc.property(fc.array(fc.oneof(...steps), { maxLength: 60, size: 'max' }), async (sequence) => {
         let run: CacheRun | undefined
         const at = await setup({ tuning, compactor: { compactRevision: () => run?.compacted ?? 0 } })
         run = new CacheRun(at)

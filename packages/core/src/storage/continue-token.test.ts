@@ -16,12 +16,12 @@ describe('continue tokens', () => {
     )
   })
 
-  it('survive a round trip', () => {
+  it('survive a round trip', async () => {
     const segment = fc
       .string({ unit: 'grapheme', minLength: 1 })
       .filter((text) => !/[/]/.test(text) && !/^\.\.?$/.test(text))
     const revision = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }).filter((revision) => revision !== 0n)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(segment, { minLength: 1, maxLength: 3 }), revision, (segments, revision) => {
         const start = `${segments.join('/')}\0`
         const encoded = encodeContinue(`/registry/pods/${start}`, '/registry/pods/', revision)

@@ -12,8 +12,8 @@ const text = fc.string({
 const bytes = (key: string): Buffer => Buffer.from(key, 'utf8')
 
 describe('the order of keys', () => {
-  it('follows their UTF-8 bytes', () => {
-    fc.assert(
+  it('follows their UTF-8 bytes', async () => {
+    await fc.assert(
       fc.property(text, text, (a, b) => {
         const expected = Buffer.compare(bytes(a), bytes(b))
         expect(compareUtf8(a, b)).toBe(expected)
@@ -22,9 +22,9 @@ describe('the order of keys', () => {
     )
   })
 
-  it('puts exactly the keys with a prefix between that prefix and its prefixEnd', () => {
+  it('puts exactly the keys with a prefix between that prefix and its prefixEnd', async () => {
     const prefix = text.filter((key) => /[^\u{10ffff}]/u.test(key))
-    fc.assert(
+    await fc.assert(
       fc.property(prefix, text, (prefix, key) => {
         const end = prefixEnd(prefix)
         expect(compareUtf8(prefix + key, end)).toBe(-1)

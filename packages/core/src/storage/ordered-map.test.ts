@@ -18,9 +18,9 @@ function sorted(model: ReadonlyMap<string, number>): Entry[] {
 }
 
 describe('OrderedMap', () => {
-  it('behaves like a sorted list, and never mutates earlier versions', () => {
+  it('behaves like a sorted list, and never mutates earlier versions', async () => {
     const operation = fc.record({ key: keyArbitrary, value: fc.nat(), remove: fc.boolean(), kept: fc.boolean() })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(operation, { maxLength: 200, size: 'max' }),
         keyArbitrary,

@@ -16,8 +16,8 @@ describe('prepareObjectForStorage', () => {
 describe('sameStoredForm', () => {
   const object = (spec: unknown): KubeObject => ({ metadata: {}, spec })
 
-  it('compares values as JSON', () => {
-    fc.assert(
+  it('compares values as JSON', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), fc.jsonValue({ maxDepth: 3 }), (a, b) => {
         // A copy, for what is the same object is the same without looking.
         expect(sameStoredForm(object(a), JSON.parse(JSON.stringify(object(a))) as KubeObject)).toBe(true)

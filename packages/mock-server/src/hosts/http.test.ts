@@ -28,7 +28,7 @@ describe('serve', () => {
     const maps = `${url}/api/v1/namespaces/default/configmaps`
     let count = 0
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'grapheme', minLength: 1 }), async (field) => {
+      fc.property(fc.string({ unit: 'grapheme', minLength: 1 }), async (field) => {
         const name = `a${count++}`
         const response = await post(maps, { metadata: { name }, [`x${field}`]: 1 })
         expect(response.status).toBe(201)

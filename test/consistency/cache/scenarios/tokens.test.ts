@@ -1,6 +1,6 @@
 import type { CacheView, KubeError } from '@freshread/client'
 import { delay } from '@freshread/core'
-import { array, assert, asyncProperty, constantFrom, nat, record } from 'fast-check'
+import { array, assert, constantFrom, nat, property, record } from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { forge } from '../forgeries.ts'
 import type { Fetch } from '../meter.ts'
@@ -24,7 +24,7 @@ it('never serves a stale read with a token that has overflowed', async () => {
     index: nat(20),
     labelCount: constantFrom(0, 3, 80),
   })
-  const property = asyncProperty(array(write, { minLength: 60, maxLength: 90 }), async (writes) => {
+  const scenario = property(array(write, { minLength: 60, maxLength: 90 }), async (writes) => {
     const lab = new Lab()
     const lag = { ms: 0 }
     const replica = lab.client(withLaggingWatches(lab, lag))
@@ -63,7 +63,7 @@ it('never serves a stale read with a token that has overflowed', async () => {
       expect(cached[index]!.map(({ metadata }) => metadata)).toEqual(items.map(({ metadata }) => metadata))
     }
   })
-  await assert(property, { numRuns: 5 })
+  await assert(scenario, { numRuns: 5 })
 })
 
 describe('cost rule 1', () => {

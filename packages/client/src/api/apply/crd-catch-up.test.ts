@@ -1,5 +1,5 @@
 import { rbacRules } from '@freshread/mock-server'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { settle, startCluster } from '../../../test/support/clusters/cluster.ts'
 import { clientOf } from '../../../test/support/kube.ts'
@@ -41,7 +41,7 @@ describe('on the mock server', () => {
   it('an object can use a changed CRD despite a lagging cache [slow]', async () => {
     const changes = fc.constantFrom(...Object.values(CHANGES))
     const uses = fc.constantFrom('same apply', 'next apply', 'create')
-    const property = fc.asyncProperty(changes, uses, fc.nat(1800), async ([crd, object], use, lagMs) => {
+    const property = fc.property(changes, uses, fc.nat(1800), async ([crd, object], use, lagMs) => {
       const { kube, server, clock } = await start()
       server.control.lag(lagMs)
       const write = async (): Promise<unknown> => {

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { devNull } from 'node:os'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { externalTool } from '../../../../../test/support/external-tool.ts'
+import { sample } from '../../../../../test/support/sample.ts'
 import { formatManifests, parseManifests } from '../../yaml.ts'
 
 const kubectl = externalTool('kubectl')
@@ -37,8 +38,8 @@ const widgets = map.map((fields) =>
   JSON.parse(JSON.stringify({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' }, ...fields })),
 )
 
-it('parseManifests reads any printed objects back unchanged', () => {
-  fc.assert(
+it('parseManifests reads any printed objects back unchanged', async () => {
+  await fc.assert(
     fc.property(fc.array(widgets, { maxLength: 2 }), (objects) => {
       expect(parseManifests(formatManifests(objects))).toEqual(objects)
     }),
@@ -48,7 +49,7 @@ it('parseManifests reads any printed objects back unchanged', () => {
 
 it.skipIf(!kubectl)('kubectl reads any printed objects back unchanged', () => {
   // One process reads all samples, because starting kubectl takes far longer than parsing.
-  const objects = fc.sample(widgets, { seed: 2, numRuns: 3000 })
+  const objects = sample(widgets, { seed: 2, numRuns: 3000 })
   const args = ['patch', '--local', '--type=merge', '-p', '{}', '-f', '-', '-o', 'jsonpath={@}{"\\n"}']
   const { stdout, stderr, status } = spawnSync(kubectl!, args, {
     input: formatManifests(objects),

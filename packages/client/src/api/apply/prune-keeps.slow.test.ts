@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   KINDS,
@@ -402,7 +402,7 @@ it(
       .subarray(pool, { minLength: 1 })
       .map((objects) => (objects.includes(pool[1]!) ? [namespace('x'), ...objects] : objects))
     const earlier = fc.array(fc.record({ input: inputs, abortAt: fc.integer({ min: 1, max: 60 }) }), { maxLength: 2 })
-    const property = fc.asyncProperty(
+    const property = fc.property(
       inputs,
       earlier,
       inputs,

@@ -1,5 +1,5 @@
 // The oracle knows nothing of merging. It flattens each object into facts, and compares the facts of the result.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { EditConflictError, mergeEdit } from '../../index.ts'
 
@@ -92,7 +92,7 @@ function containersOf(node: unknown): object[] {
   return isContainer(node) ? [node, ...Object.values(node).flatMap(containersOf)] : []
 }
 
-it('loses no change of either side without a conflict, and invents none', () => {
+it('loses no change of either side without a conflict, and invents none', async () => {
   let merges = 0
   const property = fc.property(versions, ({ original, edited, current }) => {
     const { merged, isConflict } = attempt(original, edited, current)
@@ -109,11 +109,11 @@ it('loses no change of either side without a conflict, and invents none', () => 
     })
     expect(wrong).toEqual([])
   })
-  fc.assert(property, RUNS)
+  await fc.assert(property, RUNS)
   expect(merges).toBeGreaterThan(RUNS.numRuns / 2)
 })
 
-it("gives a conflict the user's values, and the current value of everything else", () => {
+it("gives a conflict the user's values, and the current value of everything else", async () => {
   let conflicts = 0
   const property = fc.property(versions, ({ original, edited, current }) => {
     const { merged, isConflict } = attempt(original, edited, current)
@@ -139,7 +139,7 @@ it("gives a conflict the user's values, and the current value of everything else
     )
     expect(erased).toEqual([])
   })
-  fc.assert(property, RUNS)
+  await fc.assert(property, RUNS)
   expect(conflicts).toBeGreaterThan(RUNS.numRuns / 10)
 })
 
@@ -159,7 +159,7 @@ function isReplaced(original: Json, edited: Json, current: Json, path: string): 
   return false
 }
 
-it('changes nothing if an edit is saved twice', () => {
+it('changes nothing if an edit is saved twice', async () => {
   let refusals = 0
   const property = fc.property(versions, ({ original, edited, current }) => {
     const first = attempt(original, edited, current)
@@ -168,29 +168,29 @@ it('changes nothing if an edit is saved twice', () => {
     expect(JSON.stringify(second.merged)).toBe(JSON.stringify(first.merged))
     if (second.isConflict) refusals++
   })
-  fc.assert(property, RUNS)
+  await fc.assert(property, RUNS)
   // Someone else's new item can look like a rename of one that the user has removed.
   expect(refusals).toBeLessThan(RUNS.numRuns / 200)
 })
 
-it('returns the changed version if only one side has changed', () => {
+it('returns the changed version if only one side has changed', async () => {
   const property = fc.property(versions, ({ original, edited, current }) => {
     expect(factsOf(mergeEdit(original, edited, original))).toEqual(factsOf(edited))
     expect(JSON.stringify(mergeEdit(original, structuredClone(original), current))).toBe(JSON.stringify(current))
   })
-  fc.assert(property, { numRuns: 1000 })
+  await fc.assert(property, { numRuns: 1000 })
 })
 
-it('changes no argument, and shares nothing with one', () => {
+it('changes no argument, and shares nothing with one', async () => {
   const property = fc.property(versions, (given) => {
     const containers = new Set(containersOf(given).map((container) => Object.freeze(container)))
     const { merged } = attempt(given.original, given.edited, given.current)
     expect(containersOf(merged).filter((container) => containers.has(container))).toEqual([])
   })
-  fc.assert(property, { numRuns: 1000 })
+  await fc.assert(property, { numRuns: 1000 })
 })
 
-it('refuses the orders of a list only if no permutation satisfies both sides', () => {
+it('refuses the orders of a list only if no permutation satisfies both sides', async () => {
   const permutations = (names: string[]): string[][] =>
     names.length === 0
       ? [[]]
@@ -216,5 +216,5 @@ it('refuses the orders of a list only if no permutation satisfies both sides', (
     expect(isConflict).toBe(valid.length === 0)
     expect(isConflict ? permutations(kept) : valid).toContainEqual(merged.env.map(({ name }) => name))
   })
-  fc.assert(property, { numRuns: 2000 })
+  await fc.assert(property, { numRuns: 2000 })
 })

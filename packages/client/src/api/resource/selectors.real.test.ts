@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, it } from 'vitest'
 import { startTableServer } from '../../../test/support/clusters/table-server.ts'
 import { matchSelector } from './selectors.ts'
@@ -60,7 +60,7 @@ it('the server selects exactly the objects that the selector describes', async (
     matchExpressions: fc.array(expression, { maxLength: 2 }),
   })
   await fc.assert(
-    fc.asyncProperty(selectors, async (selector) => {
+    fc.property(selectors, async (selector) => {
       const isSelected = (labels: (typeof labelSets)[number]) =>
         Object.entries(selector.matchLabels).every(([name, wanted]) => labels[name] === wanted) &&
         selector.matchExpressions.every((term) => {

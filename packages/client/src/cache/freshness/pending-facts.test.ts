@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type Fact, createFact } from '../../session/tracker/facts.ts'
 import type { FactSnapshot } from './fact-log.ts'
@@ -60,9 +60,9 @@ it('selections find out only once that the store has met a fact', () => {
   expect(judgements).toBe(100)
 })
 
-it('every selection has the newest unmet write of each object at its start', () => {
+it('every selection has the newest unmet write of each object at its start', async () => {
   const step = fc.oneof(fc.nat(5), fc.constantFrom('select', 'advance', 'read'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       let [position, version] = [0, 0]
       const pending = new PendingFacts(({ state }) => Number(state.version) <= position)

@@ -17,7 +17,7 @@ const { object: objectText } = letrec<{ object: string; value: string }>((tie) =
   ),
 }))
 
-it('changes neither the content of an object nor the order of its keys', () => {
+it('changes neither the content of an object nor the order of its keys', async () => {
   const keepsText = property(array(objectText, { minLength: 20, maxLength: 30 }), (texts) => {
     const objects: object[] = []
     for (const text of texts) {
@@ -27,7 +27,7 @@ it('changes neither the content of an object nor the order of its keys', () => {
     }
     expect(objects.map((object) => stringifyJson(object).text)).toEqual(texts)
   })
-  assert(keepsText, { numRuns: 300 })
+  await assert(keepsText, { numRuns: 300 })
 })
 
 it.each([

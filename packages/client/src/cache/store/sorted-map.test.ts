@@ -4,7 +4,7 @@ import { SortedMap, concat } from './sorted-map.ts'
 
 const anyKey = string({ unit: constantFrom('a', '-', '/'), maxLength: 3 })
 
-it('behaves like a sorted array, across the borders of its chunks', () => {
+it('behaves like a sorted array, across the borders of its chunks', async () => {
   const agrees = property(array(tuple(boolean(), anyKey, anyKey), { minLength: 60, maxLength: 120 }), (steps) => {
     const map = new SortedMap<number>(3)
     const model = new Map<string, number>()
@@ -18,7 +18,7 @@ it('behaves like a sorted array, across the borders of its chunks', () => {
       expect(map.around(probe)).toEqual(around.map((each) => model.get(each!)))
     }
   })
-  assert(agrees, { numRuns: 50 })
+  await assert(agrees, { numRuns: 50 })
 })
 
 it('joins more arrays than a call has arguments', () => {

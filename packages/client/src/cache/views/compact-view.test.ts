@@ -1,5 +1,5 @@
 import { LabelSelector } from '@freshread/core'
-import { array, assert, asyncProperty, constantFrom, record } from 'fast-check'
+import { array, assert, constantFrom, property, record } from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { INITIAL_EVENTS_END, bookmark, item, manualServer } from '../../../test/support/stubs/manual-server.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -47,7 +47,7 @@ const step = record({
 
 it('returns what a plain map would, and keeps the identity of unchanged objects [slow]', async () => {
   const indexes = { list: ({ data }: Item) => data!.list }
-  const agrees = asyncProperty(array(step, { minLength: 15, maxLength: 30 }), async (steps) => {
+  const agrees = property(array(step, { minLength: 15, maxLength: 30 }), async (steps) => {
     const { server, cache, view, relist, items } = await setUp([], { indexes })
     const model = new Map<string, Item>()
     for (const { action, isWatched, namespace, name, labels, list, read } of steps) {

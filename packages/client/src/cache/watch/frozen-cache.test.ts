@@ -1,5 +1,5 @@
 import type { KubeServerOptions } from '@freshread/mock-server'
-import { array, assert, asyncProperty, constantFrom, integer, oneof } from 'fast-check'
+import { array, assert, constantFrom, integer, oneof, property } from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { settle, startCluster } from '../../../test/support/clusters/cluster.ts'
 import { clientOf } from '../../../test/support/kube.ts'
@@ -162,7 +162,7 @@ describe('a quiet, healthy cache', () => {
 it('reports every lasting freeze and nothing else, and never reloads [slow]', { timeout: 120_000 }, async () => {
   const step = oneof(constantFrom('freeze', 'thaw', 'ConfigMap', 'Secret'), integer({ min: 1, max: 15 }))
   const servers = constantFrom(...WITH_PROGRESS, ...WITHOUT_PROGRESS)
-  const property = asyncProperty(servers, array(step, { minLength: 6, maxLength: 16 }), async (options, steps) => {
+  const scenario = property(servers, array(step, { minLength: 6, maxLength: 16 }), async (options, steps) => {
     await using lab = await start(options)
     const canTell = WITH_PROGRESS.includes(options)
     let isFrozen = false
@@ -192,5 +192,5 @@ it('reports every lasting freeze and nothing else, and never reloads [slow]', { 
     expect(lab.informer.store.size).toBe(steps.filter((one) => one === 'ConfigMap').length)
     expect(lab.otherRequests().filter((url) => !(canTell && wasFrozen && url.includes('limit=1&')))).toEqual([])
   })
-  await assert(property, { numRuns: 25 })
+  await assert(scenario, { numRuns: 25 })
 })

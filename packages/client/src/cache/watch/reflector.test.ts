@@ -1,4 +1,4 @@
-import { array, assert, asyncProperty, boolean, constantFrom } from 'fast-check'
+import { array, assert, boolean, constantFrom, property } from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { breakConnection } from '../../../test/support/clusters/cluster.ts'
 import { openResponse, statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
@@ -51,7 +51,7 @@ it.each(Object.keys(FAULTS))('falls back to a paged list, silently, when WatchLi
 })
 
 it('syncs after any finite run of failures, and leaves no timer', async () => {
-  const syncs = asyncProperty(array(constantFrom(...Object.keys(FAULTS))), boolean(), async (faults, hasWatchList) => {
+  const syncs = property(array(constantFrom(...Object.keys(FAULTS))), boolean(), async (faults, hasWatchList) => {
     const remaining = [...faults]
     const { informer, clock } = start((url, request) =>
       remaining.length ? FAULTS[remaining.shift()!]!(request) : healthy(url, request, hasWatchList),

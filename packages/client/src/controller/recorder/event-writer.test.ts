@@ -1,4 +1,4 @@
-import { assert, asyncProperty, array, constantFrom } from 'fast-check'
+import { array, assert, constantFrom, property } from 'fast-check'
 import { expect, it } from 'vitest'
 import { item, track } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
@@ -78,7 +78,7 @@ it('writes each Event once and in order, whichever requests or responses are los
   const faults = array(constantFrom<Fault>('refused', 'lost', 503, undefined), { maxLength: 6 })
   const reasons = array(constantFrom('A', 'B', 'C'), { minLength: 1, maxLength: 6 })
   await assert(
-    asyncProperty(faults, reasons, async (failures, recorded) => {
+    property(faults, reasons, async (failures, recorded) => {
       const { recorder, clock, events } = setUp(...failures)
       for (const reason of recorded) recorder.normal(object, reason, '')
       await clock.step(30_000)

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
@@ -105,7 +105,7 @@ test('any JSON value returns under any name, in a valid annotation', async () =>
   const value = fc.json({ maxDepth: 2 }).map((json): unknown => JSON.parse(json))
   const entries = fc.uniqueArray(fc.tuple(name, value), { selector: ([key]) => key, minLength: 1 })
   await fc.assert(
-    fc.asyncProperty(entries, async (note) => {
+    fc.property(entries, async (note) => {
       const convert = converter(
         (_, kept) => ({ spec: Object(note.forEach(([key, one]) => kept.set(key, one))) }),
         (_, kept) => ({ spec: { note: note.map(([key]) => [key, kept.get(key)]) } }),

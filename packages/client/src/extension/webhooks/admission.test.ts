@@ -1,6 +1,6 @@
 import { copyJSON, setOwn } from '@freshread/core/apiserver'
 import { FakeClock } from '@freshread/core/testing'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, expectTypeOf, it, vi } from 'vitest'
 import { z } from 'zod'
 import { patchJson } from '../../../../mock-server/src/apiserver/patch/json-patch.ts'
@@ -205,7 +205,7 @@ describe('mutate', () => {
     }
 
     await fc.assert(
-      fc.asyncProperty(fc.array(caller, { minLength: 1, maxLength: 4 }), async (callers) => {
+      fc.property(fc.array(caller, { minLength: 1, maxLength: 4 }), async (callers) => {
         const clock = new FakeClock()
         const onError = vi.fn()
         const webhook = admissionWebhook({

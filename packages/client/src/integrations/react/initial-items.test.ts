@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { ShownItems } from './initial-items.ts'
@@ -16,7 +16,7 @@ function statesOf(writes: readonly { name: string; isDelete: boolean }[]): KubeO
   })
 }
 
-it('never takes an object back, whether the server render or the watch is ahead', () => {
+it('never takes an object back, whether the server render or the watch is ahead', async () => {
   const steps = fc.array(fc.record({ isRender: fc.boolean(), advance: fc.nat(4) }), { maxLength: 12 })
   const property = fc.property(fc.array(write, { minLength: 1, maxLength: 24 }), steps, (writes, schedule) => {
     const states = statesOf(writes)
@@ -41,5 +41,5 @@ it('never takes an object back, whether the server render or the watch is ahead'
       if (isRender && rendered >= watched) expect(items).toEqual(expect.arrayContaining(states[rendered]!))
     }
   })
-  fc.assert(property, { numRuns: 500 })
+  await fc.assert(property, { numRuns: 500 })
 })

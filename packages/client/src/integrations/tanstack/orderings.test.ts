@@ -1,6 +1,6 @@
 import { setImmediate as nextTask } from 'node:timers/promises'
 import { MutationObserver, QueryClient, QueryObserver } from '@tanstack/query-core'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Cluster, startCluster } from '../../../test/support/clusters/cluster.ts'
 import { HeldNetwork } from '../../../test/support/stubs/held-network.ts'
@@ -186,7 +186,7 @@ const SHORT_LIVED_OBJECT: Step[] = [
 ]
 
 it('in any order, no live query goes back, rows stay sorted and the page converges [slow]', async () => {
-  const holds = fc.asyncProperty(fc.array(anyStep, { maxLength: 40, size: 'max' }), async (steps) => {
+  const holds = fc.property(fc.array(anyStep, { maxLength: 40, size: 'max' }), async (steps) => {
     expect(await play(steps)).toEqual([])
   })
   await fc.assert(holds, { numRuns: 30, examples: [[OVERTAKEN_REFETCH], [SHORT_LIVED_OBJECT]] })

@@ -9,7 +9,7 @@ import {
 import type { Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WAIT_TIMEOUT_MS } from '../../../../../test/support/time-limits.ts'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
@@ -58,7 +58,7 @@ it('resends exactly the writes that a GOAWAY declares unprocessed', async () => 
     constants.NGHTTP2_REFUSED_STREAM,
   )
   const orders = fc.shuffledSubarray(writers, { minLength: writers.length })
-  const property = fc.asyncProperty(fc.integer({ min: 1, max: 6 }), codes, orders, async (accepted, code, order) => {
+  const property = fc.property(fc.integer({ min: 1, max: 6 }), codes, orders, async (accepted, code, order) => {
     const held: { stream: ServerHttp2Stream; body: string }[] = []
     const resent: string[] = []
     const { send, sessions } = await start(async (stream) => {

@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { readKubeconfig } from './read.ts'
 import { saveProviderConfig } from './write.ts'
@@ -94,7 +94,7 @@ it.each(['  ', '\t'])('keeps JSON with the indentation %j', async (indent) => {
 it('stores any token so that it reads back as the same string', async () => {
   const { file, save } = create('')
   const tokens = fc.oneof(fc.string({ unit: 'grapheme' }), fc.constantFrom('no', 'Null', '1e3', '1//a: #b', '$&'))
-  const property = fc.asyncProperty(tokens, async (token) => {
+  const property = fc.property(tokens, async (token) => {
     writeFileSync(file, withTokens('id-token: old'))
     await save(token)
     expect(readKubeconfig(file).users[1]!.value['auth-provider']!.config).toEqual({ 'id-token': token })

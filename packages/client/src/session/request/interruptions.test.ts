@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import axios, { type AxiosAdapter, AxiosError } from 'axios'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { BASE, LIST } from '../../../test/support/stubs/scripted-session.ts'
 import { LIST_NOT_YET, type Scripted, configMap, scriptedFetch } from '../../../test/support/stubs/scripted.ts'
@@ -202,7 +202,7 @@ describe('new writes', () => {
       intervalMs: fc.constantFrom(50, 200, 3000),
       abortMs: fc.nat(20_000),
     })
-    const property = fc.asyncProperty(cases, async ({ fault, downMs, intervalMs, abortMs }) => {
+    const property = fc.property(cases, async ({ fault, downMs, intervalMs, abortMs }) => {
       const { maps, at, clock, writes, probes } = start((request) => (request.now < downMs ? fault : healthy(request)))
       const stop = new AbortController()
       clock.setTimeout(() => stop.abort(), abortMs)
@@ -460,7 +460,7 @@ describe('on a working cluster', () => {
       beat: fc.constantFrom('get', 'list'),
       calls: fc.array(call, { minLength: 5, maxLength: 25 }),
     })
-    const property = fc.asyncProperty(cases, async ({ linkMs, beatMs, beat, calls }) => {
+    const property = fc.property(cases, async ({ linkMs, beatMs, beat, calls }) => {
       const { kube, at, clock, probes, session } = start(({ path }) => ({
         ...(path.includes('labelSelector') ? LISTED : OK),
         after: linkMs + Number(/slow-(\d+)/.exec(path)?.[1] ?? 0),
@@ -808,7 +808,7 @@ describe('held writes', () => {
       latenciesMs: fc.array(fc.nat(900), { minLength: 1 }),
       calls: fc.array(call, { minLength: 2, maxLength: 80, size: 'max' }),
     })
-    const property = fc.asyncProperty(cases, async ({ downMs, probe, latenciesMs, calls }) => {
+    const property = fc.property(cases, async ({ downMs, probe, latenciesMs, calls }) => {
       let count = 0
       const { kube, maps, at, clock, writes } = start(({ now, isProbe }) =>
         now < downMs ? GATEWAY : { ...(isProbe ? probe : OK), after: latenciesMs[count++ % latenciesMs.length]! },

@@ -44,9 +44,9 @@ describe('a token', () => {
     expect(other.exportPins()).toEqual(session.exportPins())
   })
 
-  it('can be imported and stays within 1,024 characters for any server and resource names', () => {
+  it('can be imported and stays within 1,024 characters for any server and resource names', async () => {
     const values = dictionary(string({ unit: 'binary' }), string({ unit: 'binary' }))
-    assert(
+    await assert(
       property(uniqueArray(string({ unit: 'binary' })), values, (servers, names) => {
         const resources = Object.fromEntries(Object.keys(names).map((name) => [name, '7!']))
         const session = new FreshReadSession()

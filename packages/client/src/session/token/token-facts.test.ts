@@ -14,7 +14,7 @@ it('digest() returns the same hashes that existing tokens contain', () => {
   expect(['', 'default', '日本'].map(digest)).toEqual(['', '4Goefhms', 'wHxTAvQY'])
 })
 
-it('a token covers every fact of a session within 1 kB, and contains no names or label values', () => {
+it('a token covers every fact of a session within 1 kB, and contains no names or label values', async () => {
   const change = tuple(
     constantFrom('object', 'gone', 'changed'),
     record({
@@ -23,7 +23,7 @@ it('a token covers every fact of a session within 1 kB, and contains no names or
     }),
     dictionary(string(), constantFrom('secret', '')),
   )
-  assert(
+  await assert(
     property(array(change, { maxLength: 150, size: 'max' }), constantFrom(8, 1000), (changes, maxObjects) => {
       const session = new FreshReadSession({ maxObjects })
       const tracker = trackerOf(session)

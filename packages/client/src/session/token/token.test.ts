@@ -66,15 +66,15 @@ describe('the token of any session', () => {
     return { session, writes }
   }
 
-  it('has at most 1,024 header-safe characters', () => {
-    assert(
+  it('has at most 1,024 header-safe characters', async () => {
+    await assert(
       property(history, (given) => void expect(play(given).session.toToken()).toMatch(/^[\w+/=]{1,1024}$/)),
       { numRuns: 40 },
     )
   })
 
-  it('makes reads from views reflect every write', () => {
-    assert(
+  it('makes reads from views reflect every write', async () => {
+    await assert(
       property(history, (given) => {
         const { session, writes } = play(given)
         const recipient = passOn(session)
@@ -93,8 +93,8 @@ describe('the token of any session', () => {
     )
   })
 
-  it('makes live reads reflect every write', () => {
-    assert(
+  it('makes live reads reflect every write', async () => {
+    await assert(
       property(history, (given) => {
         const { session, writes } = play(given)
         const recipient = trackerOf(passOn(session))

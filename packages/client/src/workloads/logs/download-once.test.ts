@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { settle } from '../../../test/support/clusters/cluster.ts'
 import { INTERRUPTED, startContainer } from '../../../test/support/clusters/followed-container.ts'
@@ -8,7 +8,7 @@ import { followPodLogs, podLogs } from './pod-logs.ts'
 it('ends normally only if the cut has lost nothing [slow]', async () => {
   const texts = fc.array(fc.constantFrom('same\n', 'other\n', '\n', 'é part '), { minLength: 1, maxLength: 4 })
   const writes = fc.array(texts, { minLength: 1, maxLength: 3 })
-  const holds = fc.asyncProperty(writes, fc.nat(), fc.boolean(), async (groups, seed, isAtLineEnd) => {
+  const holds = fc.property(writes, fc.nat(), fc.boolean(), async (groups, seed, isAtLineEnd) => {
     const { node } = await startContainer([])
     for (const records of groups) node.write(records)
     await node.finish()

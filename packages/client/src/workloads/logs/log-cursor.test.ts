@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { LogCursor } from './log-cursor.ts'
 
@@ -22,7 +22,7 @@ function readStream(cursor: LogCursor, log: ReturnType<typeof logOf>, length = I
     )
 }
 
-it('returns each line once, wherever the streams break, even if the times are out of order', () => {
+it('returns each line once, wherever the streams break, even if the times are out of order', async () => {
   const gaps = fc.array(fc.constantFrom(0, 0, 1, 700, 90_000, -1, -1500), { maxLength: 30, size: 'max' })
   const holds = fc.property(gaps, fc.array(fc.nat(30)), (gapsMs, streamLengths) => {
     const log = logOf(gapsMs, (index) => (index % 3 ? ` line ${index}` : ''))
@@ -30,10 +30,10 @@ it('returns each line once, wherever the streams break, even if the times are ou
     const read = [...streamLengths, Infinity].flatMap((length) => readStream(cursor, log, length))
     expect(read).toEqual(log.map(({ text }) => text))
   })
-  fc.assert(holds, { numRuns: 500 })
+  await fc.assert(holds, { numRuns: 500 })
 })
 
-it('returns each line once of a log that outgrows the tail', () => {
+it('returns each line once of a log that outgrows the tail', async () => {
   const bursts = fc.array(fc.array(fc.constantFrom(0, 1, 700, -1, -1500), { maxLength: 4 }))
   const holds = fc.property(bursts, (gapsMs) => {
     const log = logOf(gapsMs.flat(), String)
@@ -42,7 +42,7 @@ it('returns each line once of a log that outgrows the tail', () => {
     const read = gapsMs.flatMap(({ length }) => readStream(cursor, log.slice(0, (written += length))))
     expect(read).toEqual(log.map(({ text }) => text))
   })
-  fc.assert(holds)
+  await fc.assert(holds)
 })
 
 it('repeats nothing if the tail begins within a long line', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { INTERRUPTED, startContainer } from '../../../test/support/clusters/followed-container.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
@@ -6,7 +6,7 @@ import { type LogOptions, podLogs } from './pod-logs.ts'
 
 it('ends normally only if the cut has lost nothing', async () => {
   const texts = fc.array(fc.constantFrom('same\n', '\n', 'é part '), { minLength: 1 })
-  const holds = fc.asyncProperty(texts, fc.nat(200), async (records, bytes) => {
+  const holds = fc.property(texts, fc.nat(200), async (records, bytes) => {
     const { node, follow } = await startContainer(records)
     await node.finish()
     const log = await podLogs(node.pods, 'p', { timestamps: true })

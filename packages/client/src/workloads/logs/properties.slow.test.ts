@@ -1,6 +1,6 @@
 // The checker of "each line arrives once, in order". It cuts responses at any byte, while the container restarts, the
 // server and the node go down, and statuses and the reader are late. For a longer search, set FRESHREAD_LOG_RUNS.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { settle } from '../../../test/support/clusters/cluster.ts'
 import { type Cut, consume, startLogNode } from '../../../test/support/clusters/log-node.ts'
@@ -104,7 +104,7 @@ async function play(
 }
 
 it('delivers each line once and in order, without a warning of loss', { timeout: numRuns * 2000 }, async () => {
-  const holds = fc.asyncProperty(scenarios, async (scenario) => {
+  const holds = fc.property(scenarios, async (scenario) => {
     const { written, ...result } = await play(scenario, {})
     expect(result).toEqual({ read: written, outcome: 'resolved', losses: [], openStreams: 0, timers: 0 })
   })
@@ -112,7 +112,7 @@ it('delivers each line once and in order, without a warning of loss', { timeout:
 })
 
 it('warns of each loss, and still repeats and reorders nothing', { timeout: numRuns * 2000 }, async () => {
-  const holds = fc.asyncProperty(scenarios, async (scenario) => {
+  const holds = fc.property(scenarios, async (scenario) => {
     const { written, read, outcome, losses } = await play(scenario, { isRushed: true })
     const numbers = read.flatMap((line) => line.match(/\d+(?=,|\r)/g) ?? []).map(Number)
     expect(outcome).toBe('resolved')
@@ -123,7 +123,7 @@ it('warns of each loss, and still repeats and reorders nothing', { timeout: numR
 })
 
 it('leaves no stream or timer after an abort at any time', { timeout: numRuns * 2000 }, async () => {
-  const holds = fc.asyncProperty(scenarios, fc.nat(12_000), async (scenario, abortAfterMs) => {
+  const holds = fc.property(scenarios, fc.nat(12_000), async (scenario, abortAfterMs) => {
     const { written, read, ...result } = await play(scenario, { abortAfterMs })
     expect(read).toEqual(written.slice(0, read.length))
     expect(result).toEqual({
@@ -144,7 +144,7 @@ it('delivers the tail and the lines after it once', { timeout: numRuns * 2000 },
     hasFinished: fc.boolean(),
     cuts: fc.uniqueArray(fc.record({ bytes: fc.nat(300), how }), { selector: ({ bytes }) => bytes, maxLength: 4 }),
   })
-  const holds = fc.asyncProperty(tails, async ({ before, after, tailLines, hasFinished, cuts }) => {
+  const holds = fc.property(tails, async ({ before, after, tailLines, hasFinished, cuts }) => {
     const node = Object.assign(await startLogNode({ restartPolicy: 'Never' }), { cuts: [...cuts] })
     const written: string[] = []
     const perform = async (steps: typeof after) => {

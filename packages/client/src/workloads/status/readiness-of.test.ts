@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { shell, startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
@@ -110,7 +110,7 @@ describe('readinessOf', () => {
     expect(() => readinessOf(object as never)).toThrow(/^readinessOf: .*raw list lack both, so add them/)
   })
 
-  it('never throws for an odd status or spec', () => {
+  it('never throws for an odd status or spec', async () => {
     const fields =
       'conditions type status reason message phase observedGeneration replicas containerStatuses state waiting'
     const words = fc.constantFrom('Ready', 'True', 'False', 'Failed', 'Running', 'Stalled', 'OnDelete')
@@ -129,7 +129,7 @@ describe('readinessOf', () => {
         message: expect.any(String),
       })
     })
-    fc.assert(property, { seed: 1, numRuns: 2000 })
+    await fc.assert(property, { seed: 1, numRuns: 2000 })
   })
 })
 

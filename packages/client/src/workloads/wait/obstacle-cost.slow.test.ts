@@ -1,5 +1,5 @@
 // Bounds the lists that waits send while they go on, above all those of Events, which reach etcd.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   CREATING,
@@ -155,7 +155,7 @@ describe('Events', () => {
     const wait = fc.record({ job: fc.nat(3), startMs: fc.nat(150_000), durationMs: fc.nat(120_000) })
     const response = fc.record({ status: fc.constantFrom(200, 429, 503), delayMs: fc.constantFrom(0, 500, 5000) })
     const scenarios = fc.tuple(fc.array(wait, { minLength: 6, maxLength: 12 }), fc.array(response, { minLength: 1 }))
-    const property = fc.asyncProperty(scenarios, async ([waits, responses]) => {
+    const property = fc.property(scenarios, async ([waits, responses]) => {
       const { addJob, jobs, clock, stepTo, scans, faults, kube, server } = startLoadedWorkloads()
       for (const [index, name] of namesOf(4).entries()) await addJob(name, index % 2 ? [CREATING] : [])
       faults.list = async (resource) => {

@@ -2,7 +2,7 @@
 // server goes down and callers abort.
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { BASE } from '../../../test/support/clusters/cluster.ts'
 import { APP_CRD, app, configMap } from '../../../test/support/manifests.ts'
@@ -138,6 +138,6 @@ it(
   'returns only ready and current objects, ends after any outage, and leaves nothing behind',
   { timeout: 120_000 },
   async () => {
-    await fc.assert(fc.asyncProperty(scenarios, check), { numRuns: 40, examples: [[STALLS_BEHIND_THE_WATCH]] })
+    await fc.assert(fc.property(scenarios, check), { numRuns: 40, examples: [[STALLS_BEHIND_THE_WATCH]] })
   },
 )

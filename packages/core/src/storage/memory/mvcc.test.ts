@@ -129,8 +129,8 @@ function take(step: Step, mvcc: Mvcc, model: Model): [actual: string | undefined
 }
 
 describe('Mvcc', () => {
-  it('matches a model that keeps a full copy of each revision', () => {
-    fc.assert(
+  it('matches a model that keeps a full copy of each revision', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
         const mvcc = new Mvcc()
         const model = new Model()

@@ -1,5 +1,5 @@
 import { MemoryKV, StoredValue, type KV } from '@freshread/core'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { send } from '../../../test/requests.ts'
 import { createKubeServer, type KubeServer } from '../../index.ts'
@@ -94,7 +94,7 @@ async function seen(kube: KubeServer): Promise<unknown> {
 
 it('serves the same objects after a CRD change as a freshly started server does [slow]', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(versions, { minLength: 2, maxLength: 4 }), async (changes) => {
+    fc.property(fc.array(versions, { minLength: 2, maxLength: 4 }), async (changes) => {
       const storage = new MemoryKV()
       const kube = createKubeServer({ storage })
       const [first, ...later] = changes

@@ -54,7 +54,7 @@ describe('parseJsonPath', () => {
     expect(() => parseJsonPath(path)).toThrow(/./)
   })
 
-  it('never hangs, and throws only Errors', () => {
+  it('never hangs, and throws only Errors', async () => {
     const parts = fc.constantFrom(
       '.',
       'a',
@@ -77,7 +77,7 @@ describe('parseJsonPath', () => {
       ' ',
       '$',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(parts, { maxLength: 15 }), (tokens) => {
         expect(failureOf(() => parseJsonPath(tokens.join('')).find(data))).toMatch(/^(Error|none)$/)
       }),

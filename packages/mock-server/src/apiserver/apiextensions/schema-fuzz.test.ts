@@ -87,8 +87,8 @@ function coerced({ coerce }: Strategy, given: object): KubeObject | undefined {
   }
 }
 
-it('never crashes on a random schema or object', () => {
-  fc.assert(
+it('never crashes on a random schema or object', async () => {
+  await fc.assert(
     fc.property(schema, fields, (root, given) => {
       const crd = definition(root)
       validateDefinition(crd)
@@ -104,8 +104,8 @@ it('never crashes on a random schema or object', () => {
   )
 })
 
-it('prunes and applies defaults idempotently', () => {
-  fc.assert(
+it('prunes and applies defaults idempotently', async () => {
+  await fc.assert(
     fc.property(schema, fields, (root, given) => {
       const crd = definition(root)
       if (validateDefinition(crd).length > 0) return

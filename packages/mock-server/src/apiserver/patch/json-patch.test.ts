@@ -180,9 +180,9 @@ describe('applyJsonPatch', () => {
     expect(({} as { polluted?: number }).polluted).toBeUndefined()
   })
 
-  it('undoes an addition by a removal', () => {
+  it('undoes an addition by a removal', async () => {
     const key = fc.string({ minLength: 1 }).filter((name) => !(name in object.data))
-    fc.assert(
+    await fc.assert(
       fc.property(key, fc.jsonValue(), (name, value) => {
         const path = `/data/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`
         expect(run({ op: 'add', path, value }, { op: 'test', path, value }, { op: 'remove', path })).toEqual(object)

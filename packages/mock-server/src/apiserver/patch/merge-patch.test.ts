@@ -51,7 +51,7 @@ describe('applyMergePatch', () => {
     expect(applyMergePatch({}, [{ a: null }], 'Ignore')).toEqual([{}])
   })
 
-  it('is idempotent, and does not mutate its input', () => {
+  it('is idempotent, and does not mutate its input', async () => {
     const names = fc.constantFrom('a', 'b', 'c', '__proto__')
     const scalar = fc.constantFrom<unknown>(1, 'x', true)
     const { json } = fc.letrec<{ json: Record<string, unknown>; value: unknown }>((tie) => ({
@@ -59,7 +59,7 @@ describe('applyMergePatch', () => {
       // No maps within lists: nulls in those vanish only the second time, when the list is not new.
       value: fc.oneof({ maxDepth: 3 }, scalar, fc.constant(null), fc.array(scalar), tie('json')),
     }))
-    fc.assert(
+    await fc.assert(
       fc.property(json, json, (object, patch) => {
         const before = JSON.stringify([object, patch])
         const once = applyMergePatch(object, patch, 'Warn')

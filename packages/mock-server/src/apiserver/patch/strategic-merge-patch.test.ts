@@ -232,7 +232,7 @@ describe('applyStrategicMergePatch', () => {
     expect(status.message).toMatch(message)
   })
 
-  it('is idempotent, and does not mutate its input', () => {
+  it('is idempotent, and does not mutate its input', async () => {
     const container = fc.record(
       {
         name: fc.constantFrom('main', 'side', 'new'),
@@ -260,7 +260,7 @@ describe('applyStrategicMergePatch', () => {
       },
       { requiredKeys: [] },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(patch, (one) => {
         const before = JSON.stringify([pod, one])
         const once = patched(one)

@@ -1,5 +1,5 @@
 import { StoredValue, type KubeObject } from '@freshread/core'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeProtobuf } from '../wire/protobuf/envelope.ts'
 import { builtInResources } from '../registry/catalogue.ts'
@@ -55,10 +55,10 @@ describe('storedObjectDecoder', () => {
     for (const nothing of ['', 'null']) expect(decode(find('', 'configmaps'), text(nothing))).toMatchObject(object)
   })
 
-  it('throws only errors with a message for arbitrary bytes', () => {
+  it('throws only errors with a message for arbitrary bytes', async () => {
     const [{ value }] = recorded as [(typeof recorded)[number]]
     const whole = Uint8Array.from(Buffer.from(value, 'base64'))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.integer({ min: 0, max: 255 }), (at, byte) => {
         const broken = whole.slice()
         broken[at] = byte

@@ -8,8 +8,8 @@ describe('headerValue', () => {
     expect(headerValue('Ā')).toBe('\xc4\x80')
   })
 
-  it('round-trips any string through a header', () => {
-    fc.assert(
+  it('round-trips any string through a header', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         const value = headerValue(text)
         expect([...value].every((char) => char.charCodeAt(0) < 0x100)).toBe(true)

@@ -48,7 +48,7 @@ describe('toYAML', () => {
     )
   })
 
-  it('produces YAML that parses to the original value', () => {
+  it('produces YAML that parses to the original value', async () => {
     const key = fc.string({ unit: 'binary-ascii', minLength: 1, maxLength: 8 })
     const text = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '\n', ':', '#', '-', "'", '"', '1', '\t', ',') })
     const value = fc.letrec((tie) => ({
@@ -62,7 +62,7 @@ describe('toYAML', () => {
         fc.dictionary(key, tie('node')),
       ),
     })).node
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(key, value), (object) => {
         expect(parseYAML(toYAML(object)).value).toEqual(object)
       }),

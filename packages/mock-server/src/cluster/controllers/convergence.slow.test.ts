@@ -1,5 +1,5 @@
 import { isConditionTrue } from '@freshread/client'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { startCluster } from '../../../test/cluster.ts'
 import { jobSpec, observeStates, podTemplate, runTasks, workload } from '../../../test/workloads.ts'
@@ -126,7 +126,7 @@ test(
   'after random writes and faults, replicas match, no orphans remain and rollouts kept their surge limit',
   { timeout: 120_000 },
   () =>
-    fc.assert(fc.asyncProperty(fc.nat(2), fc.array(action, { minLength: 10, maxLength: 25 }), checkConvergence), {
+    fc.assert(fc.property(fc.nat(2), fc.array(action, { minLength: 10, maxLength: 25 }), checkConvergence), {
       numRuns: 5,
     }),
 )

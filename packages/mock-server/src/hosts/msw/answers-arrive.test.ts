@@ -38,7 +38,7 @@ describe('a response with arbitrary text in its headers', () => {
   const name = (): string => `c${made++}`
 
   it('arrives with a warning about an unknown field', async () => {
-    const property = fc.asyncProperty(text, async (field) => {
+    const property = fc.property(text, async (field) => {
       const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: name() }, [`x${field}`]: 1 })
       const answer = await send(configMaps(), 'POST', body)
       expect(answer.status).toBe(201)
@@ -48,7 +48,7 @@ describe('a response with arbitrary text in its headers', () => {
   })
 
   it('arrives for an unusual finalizer, label or field manager', async () => {
-    const property = fc.asyncProperty(text, async (value) => {
+    const property = fc.property(text, async (value) => {
       const metadata = { name: name(), finalizers: [value], labels: { [value]: value }, annotations: { a: value } }
       const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata })
       const agent = encodeURIComponent(value.toWellFormed())
@@ -59,7 +59,7 @@ describe('a response with arbitrary text in its headers', () => {
   })
 
   it('arrives for any deprecationWarning of a CRD', async () => {
-    const property = fc.asyncProperty(text, async (warning) => {
+    const property = fc.property(text, async (warning) => {
       const plural = `${name()}s`
       const versions = [{ deprecated: true, deprecationWarning: warning }]
       const definition = crd(plural.toUpperCase(), { plural, scope: 'Cluster', versions })

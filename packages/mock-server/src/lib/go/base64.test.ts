@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { decodeBase64, normalizeBase64 } from './base64.ts'
 
 describe('base64', () => {
-  it('round-trips any bytes', () => {
-    fc.assert(
+  it('round-trips any bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(decodeBase64(base64Encode(bytes))).toEqual(bytes)
       }),

@@ -28,12 +28,12 @@ describe('parseGoDuration', () => {
     expect(() => parseGoDuration('9223372036854775808ns')).toThrow('invalid duration')
   })
 
-  it('sums any sequence of components', () => {
+  it('sums any sequence of components', async () => {
     const part = fc.tuple(
       fc.nat(1_000_000),
       fc.constantFrom(['ns', 1n], ['ms', 1_000_000n], ['s', 1_000_000_000n] as const),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { minLength: 1, maxLength: 20 }), (parts) => {
         const text = parts.map(([count, [unit]]) => `${count}${unit}`).join('')
         expect(parseGoDuration(text)).toBe(parts.reduce((sum, [count, [, ns]]) => sum + BigInt(count) * BigInt(ns), 0n))

@@ -35,8 +35,8 @@ describe('invalid JSON', () => {
     expect(() => parseGoJson('['.repeat(100_000))).toThrow('exceeded max depth')
   })
 
-  test('is detected by the Go-style parser and JSON.parse alike', () => {
-    fc.assert(
+  test('is detected by the Go-style parser and JSON.parse alike', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'{}[]",:1e-.+tfn\\u0 ') }), (text) => {
         const attempt = (parse: (text: string) => unknown): unknown => {
           try {
@@ -76,8 +76,8 @@ describe('duplicate fields', () => {
     expect(Object.entries(value as object)).toEqual([['__proto__', { a: 1, b: 2 }]])
   })
 
-  test('are never found in the output of JSON.stringify', () => {
-    fc.assert(
+  test('are never found in the output of JSON.stringify', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent)
         expect(duplicateFields(text)).toEqual([])

@@ -10,7 +10,7 @@ const shuffled = <T>(entries: Readonly<Record<string, T>>): fc.Arbitrary<Record<
     .map((some) => Object.fromEntries(some))
 
 describe('inGoOrder', () => {
-  it("orders a struct's keys as Go declares its fields, regardless of insertion order", () => {
+  it("orders a struct's keys as Go declares its fields, regardless of insertion order", async () => {
     const metadata = { name: 'a', uid: 'u', labels: {}, ownerReferences: [], managedFields: [] }
     const container = { name: 'c', image: 'i', args: [], env: [] }
     const pod = fc.tuple(shuffled(metadata), shuffled(container)).chain(([meta, one]) =>
@@ -21,7 +21,7 @@ describe('inGoOrder', () => {
         spec: { containers: [one], hostPID: true },
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(pod, (value) => {
         expect(goJSON(inGoOrder(value, goType('api.core.v1.Pod')))).toBe(
           `{"kind":"Pod","apiVersion":"v1","metadata":${goJSON(metadata)},"spec":{"containers":[${goJSON(container)}],"hostPID":true}}`,
@@ -30,9 +30,9 @@ describe('inGoOrder', () => {
     )
   })
 
-  it("sorts a map's keys by their bytes, even numeric keys", () => {
+  it("sorts a map's keys by their bytes, even numeric keys", async () => {
     const names = ['', '10', '9', '__proto__', 'a', 'constructor', '\uffee', '\u{10000}']
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled(Object.fromEntries(names.map((name) => [name, 1]))), (map) => {
         const text = `{${names.map((name) => `${JSON.stringify(name)}:1`).join(',')}}`
         expect(goJSON(inGoOrder(map, undefined))).toBe(text)

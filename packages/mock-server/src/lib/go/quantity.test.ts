@@ -66,8 +66,8 @@ describe('Quantity', () => {
     expect([quantity.value, quantity.milliValue]).toEqual([value, milliValue])
   })
 
-  it('keeps its value and string form when its string form is parsed again', () => {
-    fc.assert(
+  it('keeps its value and string form when its string form is parsed again', async () => {
+    await fc.assert(
       fc.property(quantities, (text) => {
         const once = Quantity.parse(text)
         const again = Quantity.parse(once.toString())
@@ -77,8 +77,8 @@ describe('Quantity', () => {
     )
   })
 
-  it('adds and compares like numbers', () => {
-    fc.assert(
+  it('adds and compares like numbers', async () => {
+    await fc.assert(
       fc.property(quantities, quantities, (left, right) => {
         const [a, b] = [Quantity.parse(left), Quantity.parse(right)]
         expect(a.add(b).subtract(b).compare(a)).toBe(0)

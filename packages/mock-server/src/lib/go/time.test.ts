@@ -28,8 +28,8 @@ describe('canonicalTime', () => {
     )
   })
 
-  it('is idempotent', () => {
-    fc.assert(
+  it('is idempotent', async () => {
+    await fc.assert(
       fc.property(
         fc.date({ min: new Date('1970-01-02'), max: new Date('9999-01-01'), noInvalidDate: true }),
         (date) => {

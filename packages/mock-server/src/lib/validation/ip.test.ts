@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { formatIP, isStrictSubnet, parseCIDR, parseIP } from './ip.ts'
 
 describe('parseIP', () => {
-  it('parses a formatted address back to the same value', () => {
-    fc.assert(
+  it('parses a formatted address back to the same value', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), (text) => {
         const address = parseIP(text)
         expect(address).toBeDefined()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { type Spec, define, keyed } from '../../../../test/resources/release.ts'
@@ -103,7 +103,7 @@ describe.each(['v1', 'v2'] as const)('an edit in v1, with the storage version %s
   test('of a list with keys never gives an item the value of another', async () => {
     const item = fc.record({ port: fc.integer({ min: 1, max: 4 }), weight: fc.nat(2) })
     await fc.assert(
-      fc.asyncProperty(fc.uniqueArray(item, { selector: ({ port }) => port }), async (ports) => {
+      fc.property(fc.uniqueArray(item, { selector: ({ port }) => port }), async (ports) => {
         const expected = ports.map((one) => ({ ...one, note: ['a', 'b'][one.port - 1] }))
         expect(await edited('ports with keys', { ports })).toEqual({ ports: expected })
       }),

@@ -81,8 +81,8 @@ const others: Readonly<Record<string, (rule: string, fields: readonly (readonly 
   },
 }
 
-it.each(Object.entries(others))('evaluates rules to the same result as %s', (_, evaluate) => {
-  fc.assert(
+it.each(Object.entries(others))('evaluates rules to the same result as %s', async (_, evaluate) => {
+  await fc.assert(
     fc.property(bool, object, (rule, value) => {
       let theirs: unknown
       try {

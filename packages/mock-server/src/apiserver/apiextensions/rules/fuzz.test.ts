@@ -85,14 +85,14 @@ const run = (rule: string): void => {
   expect(process.cpuUsage(started).user / 1000).toBeLessThan(5000)
 }
 
-it('never crashes on a syntactically valid expression', () => {
-  fc.assert(
+it('never crashes on a syntactically valid expression', async () => {
+  await fc.assert(
     fc.property(expression, (text) => run(text)),
     { numRuns: 400 },
   )
 })
 
-it('never crashes on a random sequence of tokens', () => {
+it('never crashes on a random sequence of tokens', async () => {
   const words = fc.constantFrom(
     'self',
     '.',
@@ -137,7 +137,7 @@ it('never crashes on a random sequence of tokens', () => {
     '.format',
     'u',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(words, { maxLength: 25 }), (parts) => {
       const text = parts.join('')
       if (text.trim() !== '') run(text)

@@ -489,8 +489,8 @@ function run(live: KubeObject | undefined, { manager, by, spec }: Write): KubeOb
 }
 
 describe('any order of writes', () => {
-  it('changes nothing when a write is repeated', () => {
-    fc.assert(
+  it('changes nothing when a write is repeated', async () => {
+    await fc.assert(
       fc.property(writes, (all) => {
         let live: KubeObject | undefined
         for (const write of all) {
@@ -504,8 +504,8 @@ describe('any order of writes', () => {
     )
   })
 
-  it('assigns a field to its last writer, and to managers that apply the same value', () => {
-    fc.assert(
+  it('assigns a field to its last writer, and to managers that apply the same value', async () => {
+    await fc.assert(
       fc.property(writes, (all) => {
         let live: KubeObject | undefined
         let value: unknown
@@ -533,8 +533,8 @@ describe('any order of writes', () => {
     )
   })
 
-  it('gives a new object the same managedFields regardless of earlier objects', () => {
-    fc.assert(
+  it('gives a new object the same managedFields regardless of earlier objects', async () => {
+    await fc.assert(
       fc.property(fc.oneof(alike, anySpec), fc.oneof(alike, anySpec), (other, spec) => {
         create('a', other)
         const first = { ...resource, schema: resolveSchema(structuredClone(schema)) }
@@ -551,8 +551,8 @@ describe('any order of writes', () => {
     )
   })
 
-  it('records owners only for fields that exist', () => {
-    fc.assert(
+  it('records owners only for fields that exist', async () => {
+    await fc.assert(
       fc.property(writes, (all) => {
         let live: KubeObject | undefined
         for (const write of all) live = run(live, write)

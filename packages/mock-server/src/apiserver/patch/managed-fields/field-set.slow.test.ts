@@ -29,8 +29,8 @@ function isBelow(text: string, parents: ReadonlySet<string>): boolean {
 }
 
 describe('FieldSet', () => {
-  it('matches plain set operations on its members', () => {
-    fc.assert(
+  it('matches plain set operations on its members', async () => {
+    await fc.assert(
       fc.property(set, set, (a, b) => {
         const left = members(a)
         const right = members(b)
@@ -44,8 +44,8 @@ describe('FieldSet', () => {
     )
   })
 
-  it('follows the laws of sets', () => {
-    fc.assert(
+  it('follows the laws of sets', async () => {
+    await fc.assert(
       fc.property(set, set, set, (a, b, c) => {
         const equal = (one: FieldSet, other: FieldSet): void => expect(one.equals(other)).toBe(true)
         equal(a.union(b), b.union(a))
@@ -60,8 +60,8 @@ describe('FieldSet', () => {
     )
   })
 
-  it('does not mutate its operands', () => {
-    fc.assert(
+  it('does not mutate its operands', async () => {
+    await fc.assert(
       fc.property(set, set, (a, b) => {
         const before = [JSON.stringify(serializeFieldsV1(a)), JSON.stringify(serializeFieldsV1(b))]
         a.union(b)
@@ -78,8 +78,8 @@ describe('FieldSet', () => {
   })
 
   // The table of shared sets is cleared when it is full, so this needs a process that no other file has used.
-  it('shares one instance among identically built sets', () => {
-    fc.assert(
+  it('shares one instance among identically built sets', async () => {
+    await fc.assert(
       fc.property(set, (fields) => {
         const shared = sharedSet(fields)
         expect(shared.equals(fields)).toBe(true)
@@ -89,8 +89,8 @@ describe('FieldSet', () => {
     )
   })
 
-  it('merges elements that are added twice, in small and large sets', () => {
-    fc.assert(
+  it('merges elements that are added twice, in small and large sets', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(element, set), { maxLength: 8 }), fc.constantFrom(0, 300), (nodes, more) => {
         const builder = new SetBuilder()
         let expected = FieldSet.empty
@@ -107,8 +107,8 @@ describe('FieldSet', () => {
     )
   })
 
-  it('reuses equal parts of another set', () => {
-    fc.assert(
+  it('reuses equal parts of another set', async () => {
+    await fc.assert(
       fc.property(set, set, (a, b) => {
         expect(a.reusing(b).equals(a)).toBe(true)
         const copy = parseFieldsV1(structuredClone(serializeFieldsV1(a)))
@@ -126,8 +126,8 @@ describe('FieldSet', () => {
     expect([...after.paths()].map(pathText)).toEqual(['.y', '.x.y', '.x.z'])
   })
 
-  it('reports whether it contains a path', () => {
-    fc.assert(
+  it('reports whether it contains a path', async () => {
+    await fc.assert(
       fc.property(fc.array(path), path, (paths, other) => {
         const fields = FieldSet.of(...paths)
         for (const one of paths) expect(fields.has(one)).toBe(true)
@@ -138,8 +138,8 @@ describe('FieldSet', () => {
     )
   })
 
-  it('returns only members without children as leaves', () => {
-    fc.assert(
+  it('returns only members without children as leaves', async () => {
+    await fc.assert(
       fc.property(set, (fields) => {
         const all = members(fields)
         const inner = (text: string): boolean => [...all].some((other) => other.startsWith(`${text}\n`))
@@ -149,8 +149,8 @@ describe('FieldSet', () => {
     )
   })
 
-  it('survives being written as fieldsV1 and read again', () => {
-    fc.assert(
+  it('survives being written as fieldsV1 and read again', async () => {
+    await fc.assert(
       fc.property(set, (fields) => {
         const text = JSON.stringify(serializeFieldsV1(fields))
         expect(parseFieldsV1(JSON.parse(text)).equals(fields)).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   decodeProtobuf,
@@ -136,14 +136,14 @@ describe('protobuf', () => {
     expect(() => decodeProtobuf(Uint8Array.of(0x6b, 0x38, 0x73, 0))).toThrow('no kind ""')
   })
 
-  it('throws only its own error type for arbitrary bytes', () => {
+  it('throws only its own error type for arbitrary bytes', async () => {
     const whole = encodeProtobuf({
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name: 'a', labels: { x: 'y' } },
       data: { k: 'v' },
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length - 5), fc.integer({ min: 0, max: 255 }), (at, byte) => {
         const broken = whole.slice()
         broken[at + 4] = byte
