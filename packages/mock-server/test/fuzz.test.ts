@@ -3,6 +3,7 @@ import { FakeClock } from '@freshread/core/testing'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { jsonValue } from '../../../test/support/json-value.ts'
 import { createKubeServer, type KubeRequest, type KubeResponse, type KubeServer } from '../src/index.ts'
 import { WIDGETS, widgetDefinition } from '../../../test/support/widgets.ts'
 
@@ -225,7 +226,7 @@ const anything = fc.anything({
   key: fc.constantFrom('a', 'name', 'metadata', 'spec', '__proto__', 'labels', ''),
 })
 const json = fc.oneof(
-  { weight: 3, arbitrary: fc.jsonValue({ maxDepth: 3 }) },
+  { weight: 3, arbitrary: jsonValue({ maxDepth: 3 }) },
   {
     weight: 1,
     arbitrary: fc.constantFrom<unknown>(null, [], {}, '', 0, -1, 1e300, 'x'.repeat(1000), { __proto__: 1 }),

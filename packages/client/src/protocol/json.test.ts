@@ -1,5 +1,6 @@
-import { array, assert, bigInt, integer, jsonValue, property, string } from 'fast-check'
+import { array, assert, bigInt, integer, property, string } from 'fast-check'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { jsonValue } from '../../../../test/support/json-value.ts'
 import { cloneValue, copyJson, isEqualJson, parseJson, stringifyJson, toJsonText } from './json.ts'
 
 it('round-trips any int64, directly and through a clone', async () => {

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { jsonValue } from '../../../../test/support/json-value.ts'
 import { deepEqual, withPartsOf } from './deep-equal.ts'
 import { JSONNumber } from './json.ts'
 
@@ -27,7 +28,7 @@ describe('deepEqual', () => {
 
   it('treats a value as equal to its copy, and unequal to different values', async () => {
     await fc.assert(
-      fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
+      fc.property(jsonValue(), jsonValue(), (a, b) => {
         expect(deepEqual(a, structuredClone(a))).toBe(true)
         expect(deepEqual(a, b)).toBe(deepEqual(b, a))
         if (JSON.stringify(a) === JSON.stringify(b)) expect(deepEqual(a, b)).toBe(true)
@@ -38,7 +39,7 @@ describe('deepEqual', () => {
 
 describe('withPartsOf', () => {
   it('returns an equal value that reuses the matching parts of the other value', async () => {
-    const small = fc.jsonValue({ maxDepth: 3 })
+    const small = jsonValue({ maxDepth: 3 })
     await fc.assert(
       fc.property(small, small, small, (a, b, shared) => {
         const before = { a, shared, list: [shared, a] }

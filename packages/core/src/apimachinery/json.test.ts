@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { jsonValue } from '../../../../test/support/json-value.ts'
 import {
   copyJSON,
   goJSON,
@@ -22,10 +23,11 @@ const values = fc.letrec((tie) => ({
     fc.string({ unit: 'binary' }),
     fc.boolean(),
     fc.constant(null),
-    fc.array(tie('value')),
+    fc.array(tie('value'), { maxLength: 10, size: 'max' }),
     fc.dictionary(
       fc.oneof(fc.string(), fc.constantFrom('__proto__', 'constructor', 'toString', '10', '9')),
       tie('value'),
+      { maxKeys: 10, size: 'max' },
     ),
   ),
 })).value
@@ -60,7 +62,7 @@ describe('JSON with 64-bit integers', () => {
 
   it('is printed as JSON.stringify prints it', async () => {
     await fc.assert(
-      fc.property(fc.jsonValue(), (value) => {
+      fc.property(jsonValue(), (value) => {
         expect(printJSON(value)).toBe(JSON.stringify(value))
       }),
     )
@@ -68,7 +70,7 @@ describe('JSON with 64-bit integers', () => {
 
   it('is parsed as JSON.parse parses it', async () => {
     await fc.assert(
-      fc.property(fc.jsonValue(), fc.nat(3), (value, indent) => {
+      fc.property(jsonValue(), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent)
         expect(readJSON(text, Number)).toEqual(JSON.parse(text))
       }),
@@ -77,7 +79,7 @@ describe('JSON with 64-bit integers', () => {
 
   it('is indented as JSON.stringify indents it', async () => {
     await fc.assert(
-      fc.property(fc.jsonValue(), (value) => {
+      fc.property(jsonValue(), (value) => {
         expect(indentJSON(JSON.stringify(value))).toBe(JSON.stringify(value, null, 2))
       }),
     )

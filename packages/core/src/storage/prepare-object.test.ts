@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { jsonValue } from '../../../../test/support/json-value.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import { prepareObjectForStorage, sameStoredForm } from './prepare-object.ts'
 
@@ -18,7 +19,7 @@ describe('sameStoredForm', () => {
 
   it('compares values as JSON', async () => {
     await fc.assert(
-      fc.property(fc.jsonValue({ maxDepth: 3 }), fc.jsonValue({ maxDepth: 3 }), (a, b) => {
+      fc.property(jsonValue({ maxDepth: 3 }), jsonValue({ maxDepth: 3 }), (a, b) => {
         // A copy, for what is the same object is the same without looking.
         expect(sameStoredForm(object(a), JSON.parse(JSON.stringify(object(a))) as KubeObject)).toBe(true)
         const canonical = (value: unknown): string =>

@@ -29,10 +29,10 @@ const { map } = fc.letrec((tie) => ({
     { arbitrary: strings, weight: 6 },
     numbers,
     fc.constantFrom(true, false, null),
-    fc.array(tie('value'), { maxLength: 3 }),
+    fc.array(tie('value'), { maxLength: 3, size: 'max' }),
     tie('map'),
   ),
-  map: fc.dictionary(strings, tie('value'), { maxKeys: 4 }),
+  map: fc.dictionary(strings, tie('value'), { maxKeys: 4, size: 'max' }),
 }))
 const widgets = map.map((fields) =>
   JSON.parse(JSON.stringify({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' }, ...fields })),

@@ -7,13 +7,14 @@ import { expose, protectAdditions, shareParts } from './sharing.ts'
 const { object: objectText } = letrec<{ object: string; value: string }>((tie) => ({
   object: uniqueArray(tuple(constantFrom('a', 'b', '__proto__', 'constructor', 'length'), tie('value')), {
     maxLength: 3,
+    size: 'max',
     selector: ([key]) => key,
   }).map((members) => `{${members.map(([key, value]) => `"${key}":${value}`).join()}}`),
   value: oneof(
     { maxDepth: 3 },
     constantFrom('0', '"x"', 'null', '{}', '[]', '9007199254740992', '9007199254740993'),
     tie('object'),
-    array(tie('value'), { maxLength: 2 }).map((items) => `[${items.join()}]`),
+    array(tie('value'), { maxLength: 2, size: 'max' }).map((items) => `[${items.join()}]`),
   ),
 }))
 

@@ -3,6 +3,7 @@ import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
+import { jsonValue } from '../../../../../test/support/json-value.ts'
 import { convertByReview } from '../../../test/support/reviews.ts'
 import { defineResource } from './define-resource.ts'
 import type { Kept } from './resource-types.ts'
@@ -102,7 +103,7 @@ test('any JSON value returns under any name, in a valid annotation', async () =>
     fc.string({ unit: 'grapheme', maxLength: 80, size: 'max' }),
     fc.constantFrom('__proto__', 'a', 'A', 'a-'),
   )
-  const value = fc.json({ maxDepth: 2 }).map((json): unknown => JSON.parse(json))
+  const value = jsonValue({ maxDepth: 2 }).map((json): unknown => JSON.parse(JSON.stringify(json)))
   const entries = fc.uniqueArray(fc.tuple(name, value), { selector: ([key]) => key, minLength: 1 })
   await fc.assert(
     fc.property(entries, async (note) => {

@@ -173,8 +173,10 @@ describe('mutate', () => {
           fc.constantFrom(null, true, 0, 1.5, 'é'),
           large.map(([base, offset]) => base + offset),
         ),
-        fc.array(tie('json'), { maxLength: 4 }),
-        fc.array(fc.tuple(key, tie('json')), { maxLength: 4 }).map((entries) => Object.fromEntries(entries)),
+        fc.array(tie('json'), { maxLength: 4, size: 'max' }),
+        fc
+          .array(fc.tuple(key, tie('json')), { maxLength: 4, size: 'max' })
+          .map((entries) => Object.fromEntries(entries)),
       ),
     }))
     const edits = fc.array(

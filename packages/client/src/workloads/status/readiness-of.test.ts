@@ -119,8 +119,8 @@ describe('readinessOf', () => {
       odd: fc.oneof(
         { maxDepth: 4 },
         fc.oneof(words, fc.constantFrom(null, true, 0, 2)),
-        fc.array(tie('odd'), { maxLength: 3 }),
-        fc.dictionary(keys, tie('odd'), { maxKeys: 6 }),
+        fc.array(tie('odd'), { maxLength: 3, size: 'max' }),
+        fc.dictionary(keys, tie('odd'), { maxKeys: 6, size: 'max' }),
       ),
     }))
     const property = fc.property(fc.constantFrom(...(Object.keys(KINDS) as Kind[])), odd, odd, (kind, status, spec) => {

@@ -2,6 +2,7 @@ import type { KubeObject } from '@freshread/core'
 import { copyJSON } from '@freshread/core/apiserver'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { jsonValue } from '../../../../../test/support/json-value.ts'
 import { widgetDefinition } from '../../../../../test/support/widgets.ts'
 import { setDefinitionDefaults } from './definition-strategy.ts'
 import { validateDefinition } from './definition/validate.ts'
@@ -16,8 +17,8 @@ const leafKeywords = {
   type: fc.constantFrom('object', 'array', 'string', 'integer', 'number', 'boolean', 'odd'),
   format: fc.constantFrom('date', 'byte', 'int32', 'ipv4', 'odd'),
   nullable: fc.boolean(),
-  default: fc.jsonValue({ maxDepth: 2 }),
-  enum: fc.array(fc.jsonValue({ maxDepth: 1 }), { maxLength: 2 }),
+  default: jsonValue({ maxDepth: 2 }),
+  enum: fc.array(jsonValue({ maxDepth: 1 }), { maxLength: 2 }),
   minimum: small,
   maximum: small,
   minLength: small,
@@ -63,7 +64,7 @@ function schemas(depth: number): fc.Arbitrary<JsonSchemaProps> {
 }
 const schema = schemas(2)
 
-const fields = fc.dictionary(name, fc.jsonValue({ maxDepth: 3 }), { maxKeys: 4 })
+const fields = fc.dictionary(name, jsonValue({ maxDepth: 3 }), { maxKeys: 4 })
 
 function definition(root: JsonSchemaProps): CustomResourceDefinition {
   const crd = widgetDefinition({ ...root, type: 'object' }) as CustomResourceDefinition

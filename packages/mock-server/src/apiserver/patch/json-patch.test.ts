@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { StatusError } from '@freshread/core'
+import { jsonValue } from '../../../../../test/support/json-value.ts'
 import { applyJsonPatch, MAX_JSON_PATCH_OPERATIONS, unknownOperationFields } from './json-patch.ts'
 
 const object = {
@@ -183,7 +184,7 @@ describe('applyJsonPatch', () => {
   it('undoes an addition by a removal', async () => {
     const key = fc.string({ minLength: 1 }).filter((name) => !(name in object.data))
     await fc.assert(
-      fc.property(key, fc.jsonValue(), (name, value) => {
+      fc.property(key, jsonValue(), (name, value) => {
         const path = `/data/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`
         expect(run({ op: 'add', path, value }, { op: 'test', path, value }, { op: 'remove', path })).toEqual(object)
       }),

@@ -55,7 +55,7 @@ describe('applyMergePatch', () => {
     const names = fc.constantFrom('a', 'b', 'c', '__proto__')
     const scalar = fc.constantFrom<unknown>(1, 'x', true)
     const { json } = fc.letrec<{ json: Record<string, unknown>; value: unknown }>((tie) => ({
-      json: fc.dictionary(names, tie('value'), { maxKeys: 3 }),
+      json: fc.dictionary(names, tie('value'), { maxKeys: 3, size: 'max' }),
       // No maps within lists: nulls in those vanish only the second time, when the list is not new.
       value: fc.oneof({ maxDepth: 3 }, scalar, fc.constant(null), fc.array(scalar), tie('json')),
     }))

@@ -58,8 +58,8 @@ describe('toYAML', () => {
         fc.integer(),
         fc.boolean(),
         fc.constant(null),
-        fc.array(tie('node')),
-        fc.dictionary(key, tie('node')),
+        fc.array(tie('node'), { maxLength: 10, size: 'max' }),
+        fc.dictionary(key, tie('node'), { maxKeys: 10, size: 'max' }),
       ),
     })).node
     await fc.assert(

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { JSONNumber } from '@freshread/core/apiserver'
+import { jsonValue } from '../../../../../test/support/json-value.ts'
 import { duplicateFields, parseGoJson, readGoJson } from './json.ts'
 
 /** Invalid inputs, with the error messages of Go's `json.Unmarshal`. */
@@ -78,7 +79,7 @@ describe('duplicate fields', () => {
 
   test('are never found in the output of JSON.stringify', async () => {
     await fc.assert(
-      fc.property(fc.jsonValue(), fc.nat(3), (value, indent) => {
+      fc.property(jsonValue(), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent)
         expect(duplicateFields(text)).toEqual([])
         expect(readGoJson(text, 'types').hasDuplicates).toBe(false)
