@@ -13,13 +13,23 @@ import { WIDGETS, widgetDefinition } from '../../../test/support/widgets.ts'
  */
 
 const fuzzMs = Number(process.env['FUZZ_MS'] ?? 0)
+
+/** `fc.interruptAfterTimeLimit` retains about 300 bytes for each run, which would count as the server's heap. */
+const stopAtDeadline: fc.UniversalPlugin = () => {
+  const deadline = Date.now() + fuzzMs
+  return {
+    decorateRun: (run) => (value, context) =>
+      Date.now() < deadline ? run(value, context) : new fc.PreconditionFailure(true),
+  }
+}
+
 const limits =
   fuzzMs > 0
     ? {
         numRuns: Number.MAX_SAFE_INTEGER,
         // The global plugins would fail the test when the time is up.
         noGlobalPlugins: true,
-        plugins: [fc.interruptAfterTimeLimit(fuzzMs), fc.timeout(10_000)],
+        plugins: [stopAtDeadline, fc.timeout(10_000)],
       }
     : { numRuns: 300 }
 const timeout = fuzzMs > 0 ? fuzzMs + 60_000 : undefined
