@@ -53,8 +53,7 @@ export class CodeTimers {
         callback(...args)
       })
       const id = setTimeout(() => this.#fire(timer), ms)
-      this.#timers.set(id, timer)
-      return id
+      return this.#track(id, timer, () => clock.clearTimeout(id))
     }
     clock.setInterval = (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => {
       const timer = this.#newTimer(ms, () => callback(...args))
@@ -62,8 +61,7 @@ export class CodeTimers {
         this.#fire(timer)
         this.#begin(timer)
       }, ms)
-      this.#timers.set(id, timer)
-      return id
+      return this.#track(id, timer, () => clock.clearInterval(id))
     }
     const cleared =
       (clear: Clock['clearTimeout']): Clock['clearTimeout'] =>
@@ -120,6 +118,12 @@ export class CodeTimers {
     this.#hasEnded = true
     this.clear()
     Object.assign(this.#clock, this.#original)
+  }
+
+  #track(id: TimerId, timer: Timer, clear: () => void): TimerId {
+    this.#timers.set(id, timer)
+    // In Node, `using` cancels a timer. The clock's own method for that would bypass this class.
+    return typeof id === 'object' ? Object.assign(id, { [Symbol.dispose]: clear }) : id
   }
 
   #newTimer(ms: unknown, run: () => void): Timer {
