@@ -101,8 +101,16 @@ function restorePatterns(parts: readonly ZodDefinition[], node: JsonNode): void 
   const patterns = [...new Set(parts.flatMap(({ pattern }) => pattern ?? []))]
   const nodes = (patterns.length > 1 ? node['allOf'] : [node]) as JsonNode[] | undefined
   for (const [index, { ignoreCase, source }] of patterns.entries()) {
-    if (ignoreCase && nodes?.[index]?.['pattern']) nodes[index]['pattern'] = source
+    const part = nodes?.[index]
+    if (ignoreCase && part && hasBothCases(String(part['pattern']), source)) part['pattern'] = source
   }
+}
+
+/** Whether `pattern` is `source` with each letter twice, and not a replacement from the schema's metadata. */
+function hasBothCases(pattern: string, source: string): boolean {
+  const characters = (text: string): string => text.toLowerCase().replaceAll(/\\.|[[\]-]/g, '')
+  const sorted = (text: string): string => [...text].sort().join('')
+  return sorted(characters(pattern)) === sorted(characters(source).replaceAll(/[a-z]/g, '$&$&'))
 }
 
 function celRulesOf(schema: ZodNode): unknown[] {

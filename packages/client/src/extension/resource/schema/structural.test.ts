@@ -75,6 +75,15 @@ describe('zod', () => {
       z.string().startsWith('a').regex(/b./is).describe('C'),
       { ...STRING, description: 'C', pattern: '^a.*', allOf: [{ pattern: '(?is)b.' }] },
     ],
+    [
+      'several patterns in the metadata',
+      z
+        .string()
+        .regex(/a/i)
+        .regex(/b/)
+        .meta({ allOf: [{ pattern: 'c' }, { pattern: 'd' }] }),
+      { ...STRING, pattern: 'c', allOf: [{ pattern: 'd' }] },
+    ],
     ['a pattern in the metadata', z.string().regex(/a/i).meta({ pattern: 'b' }), { ...STRING, pattern: 'b' }],
     [
       'escapes',
@@ -227,6 +236,14 @@ describe('zod', () => {
   test.skipIf(z.core.version.minor < 3)('reads zod/mini through z.toJSONSchema', () => {
     expect(() => structuralSchema(mini.string() as never, 'spec')).toThrow(/spec: .*zod 4\.2.*z\.toJSONSchema/)
     expect(structuralSchema(mini.toJSONSchema(mini.string()), 'spec')).toEqual(STRING)
+  })
+
+  test.skipIf(z.core.version.minor < 3).each([
+    [{}, '(?is)^[a-z]\\d.b$'],
+    [{ pattern: '^[a-z]\\d.b$|^X$' }, '^[a-z]\\d.b$|^X$'],
+  ])("converts zod/mini's pattern with flags, given the metadata %j", (metadata, pattern) => {
+    const schema = mini.string().check(mini.regex(/^[a-z]\d.b$/is), mini.meta(metadata))
+    expect(structuralSchema(mini.toJSONSchema(schema), 'spec')).toEqual({ ...STRING, pattern })
   })
 })
 
