@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { externalTool } from '../../../../../test/support/external-tool.ts'
 import { KVError, type KV } from '../kv.ts'
 import { StoredValue } from '../value.ts'
@@ -137,8 +136,6 @@ describe.skipIf(binary === undefined)(
   'EtcdKV with TLS and authentication (skipped without etcd: set FRESHREAD_ETCD)',
   () => {
     it('connects over TLS only to a trusted server', { timeout: 60_000 }, async () => {
-      // grpc-js sends the endpoint's address as the server name.
-      allowWarning('Setting the TLS ServerName to an IP address')
       const etcd = await runEtcd(binary!, { tls: true })
       onTestFinished(() => etcd.stop())
       const certificate = join(etcd.folder, 'data/fixtures/client/cert.pem')
@@ -149,6 +146,11 @@ describe.skipIf(binary === undefined)(
       expect(await create(kv, '/tls')).toBeGreaterThan(0)
       await expect(EtcdKV.connect({ endpoints: etcd.endpoint, connectTimeout: 300 })).rejects.toThrow(
         /^no etcd member responded: https:.*: self-signed certificate/,
+      )
+      // This address reaches the same server, but is not in its certificate.
+      const endpoints = etcd.endpoint.replace('127.0.0.1', '0.0.0.0')
+      await expect(EtcdKV.connect({ endpoints, tls: { ca: Buffer.from(ca) }, connectTimeout: 300 })).rejects.toThrow(
+        "0.0.0.0 is not in the cert's list",
       )
     })
 

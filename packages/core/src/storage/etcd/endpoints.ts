@@ -1,3 +1,5 @@
+import { isIP } from 'node:net'
+import { checkServerIdentity } from 'node:tls'
 import { Client, connectivityState, credentials, type ChannelCredentials } from '@grpc/grpc-js'
 import { closedError } from './errors.ts'
 import { untilAborted } from './until-aborted.ts'
@@ -53,11 +55,13 @@ export class Endpoints {
   /** @param urls `http://host:port` or `https://host:port`; any other form throws a TypeError */
   constructor(urls: readonly string[], tls: EtcdTlsOptions) {
     if (urls.length === 0) throw new TypeError('etcd needs at least one endpoint')
-    const addresses = urls.map(parseAddress)
-    const secure = addresses.some(({ isSecure }) => isSecure) ? secureCredentials(tls) : undefined
-    this.#endpoints = addresses.map(({ url, address, isSecure }) => {
-      const channel = isSecure ? secure! : credentials.createInsecure()
-      return new Endpoint(url, new Client(address, channel, channelOptions))
+    this.#endpoints = urls.map(parseAddress).map(({ url, address, host, isSecure }) => {
+      if (!isSecure) return new Endpoint(url, new Client(address, credentials.createInsecure(), channelOptions))
+      // grpc-js always sends a TLS server name, and Node refuses an IP address there. The certificate must still have it.
+      const options = isIP(host)
+        ? { ...channelOptions, 'grpc.ssl_target_name_override': 'etcd.invalid' }
+        : channelOptions
+      return new Endpoint(url, new Client(address, secureCredentials(tls, host), options))
     })
   }
 
@@ -114,7 +118,7 @@ const channelOptions = {
   'grpc.enable_http_proxy': 0,
 }
 
-function parseAddress(endpoint: string): { url: string; address: string; isSecure: boolean } {
+function parseAddress(endpoint: string): { url: string; address: string; host: string; isSecure: boolean } {
   let url: URL
   try {
     url = new URL(endpoint)
@@ -128,13 +132,16 @@ function parseAddress(endpoint: string): { url: string; address: string; isSecur
   if (!isSecure && url.protocol !== 'http:') {
     throw new TypeError(`an etcd endpoint must start with http:// or https://, got ${JSON.stringify(endpoint)}`)
   }
-  return { url: endpoint, address: `${url.hostname}:${url.port || (isSecure ? '443' : '80')}`, isSecure }
+  const address = `${url.hostname}:${url.port || (isSecure ? '443' : '80')}`
+  return { url: endpoint, address, host: url.hostname.replaceAll(/[[\]]/g, ''), isSecure }
 }
 
-function secureCredentials({ ca, cert, key }: EtcdTlsOptions): ChannelCredentials {
+function secureCredentials({ ca, cert, key }: EtcdTlsOptions, host: string): ChannelCredentials {
   const buffer = (bytes: Uint8Array | undefined): Buffer | null => (bytes === undefined ? null : Buffer.from(bytes))
   try {
-    return credentials.createSsl(buffer(ca), buffer(key), buffer(cert))
+    return credentials.createSsl(buffer(ca), buffer(key), buffer(cert), {
+      checkServerIdentity: (_name, certificate) => checkServerIdentity(host, certificate),
+    })
   } catch (cause) {
     throw new TypeError(`etcd's TLS options: ${(cause as Error).message}`, { cause })
   }
