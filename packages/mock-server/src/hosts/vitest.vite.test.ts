@@ -170,8 +170,11 @@ describe('the report of a failed test', () => {
     await kube.fetch('/version')
     await new Promise((resolve) => setTimeout(resolve, 1000))
   }, 100)
-  it('says that a timer is waiting if the test timed out under fake timers', () =>
-    expect(printed).toContain('a timer is waiting'))
+  it('says that a timer is waiting if the test timed out under fake timers', ({ signal, skip }) => {
+    // Before vitest 3.2, nothing announces the timeout before `afterEach` has restored the timers.
+    if (!signal) skip()
+    expect(printed).toContain('a timer is waiting')
+  })
 })
 
 describe('a request that is still delayed when its test ends', () => {
