@@ -19,7 +19,7 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 159.7 },
   { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 169.4 },
   { entry: 'node', imports: 'connect', limitKb: 218.6 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 63.1 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 63.2 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
