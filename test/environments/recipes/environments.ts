@@ -42,7 +42,13 @@ export const environments: readonly Environment[] = [
   { name: 'jest 30, CommonJS', recipe: 'jest-commonjs', command: 'jest' },
   { name: 'jest 30, CommonJS with vm modules', recipe: 'jest-commonjs', command: JEST_ESM },
   { name: 'jest 30, jest-fixed-jsdom', recipe: 'jest-dom', command: 'jest --env=jest-fixed-jsdom' },
-  { name: 'jest 30, happy-dom', recipe: 'jest-dom', command: 'jest --env=@happy-dom/jest-environment' },
+  {
+    name: 'jest 30, happy-dom',
+    recipe: 'jest-dom',
+    command: 'jest --env=@happy-dom/jest-environment',
+    // In 21.1.2, the environment's own teardown logs a warning, for which Jest fails the run.
+    versions: { '@happy-dom/jest-environment': '21.0.4', 'happy-dom': '21.0.4' },
+  },
   { name: 'node:test', recipe: 'node-test', command: 'node --test freshread.test.js' },
   { name: 'node:test, CommonJS', recipe: 'node-test', command: 'node --test commonjs.test.cjs' },
   { name: 'Node 26.0', recipe: 'node-test', command: 'node --test', versions: { node: '26.0' } },
