@@ -147,11 +147,10 @@ describeRealNode(({ node, kube, pods, jobs, warnings }) => {
     expect(textOf(await consume(lines).done)).toEqual(['a'])
   })
 
-  it('waitForCondition warns of a pod that is being deleted', async () => {
+  it('waitForCondition does not accept a pod that is being deleted', async () => {
     const name = await createPod(specOf("trap '' TERM; sleep 600"))
     await waitForCondition(pods(), name, 'Ready')
     await pods().delete(name)
-    await waitForCondition(pods(), name, 'Ready')
-    expect(warnings.splice(0)).toEqual([expect.stringContaining('being deleted')])
+    await expect(waitForCondition(pods(), name, 'Ready', { timeoutMs: 3000 })).rejects.toThrow('terminating')
   })
 })
