@@ -80,6 +80,7 @@ export const groups: Readonly<Record<string, Group>> = {
       sessions: task("The client's guarantees under random faults", `${SOURCE} test/consistency/sessions/cli.ts`),
       stalls: task('Reads with and without a session under lag', `${SOURCE} test/consistency/stalls/cli.ts`),
       restarts: task('Reads and writes through outages', `${SOURCE} test/consistency/restarts/cli.ts`),
+      'mixed-faults': task('Calls under overlapping faults', `${SOURCE} test/consistency/mixed-faults/cli.ts`),
       'cached-reads': task("The cache's guarantees and cost rules", `${SOURCE} test/consistency/cache/cli.ts`),
       stress: task("The server's consistency under load", `${SOURCE} test/consistency/stress/cli.ts`),
       leaks: afterBuild(

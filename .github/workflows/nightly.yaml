@@ -37,6 +37,7 @@ jobs:
       - run: pnpm suite correct-programs --seeds 4 --from $((GITHUB_RUN_NUMBER * 4))
       - run: pnpm suite stalls --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
       - run: pnpm suite stalls --steady-lag --seeds 30 --from $((GITHUB_RUN_NUMBER * 30))
+      - run: pnpm suite mixed-faults --seeds 200 --from $((GITHUB_RUN_NUMBER * 200))
       - run: pnpm suite restarts --seeds 10 --from $((GITHUB_RUN_NUMBER * 10))
   checkers:
     runs-on: ubuntu-latest

@@ -19,10 +19,7 @@ export interface Apps {
   delete(name: string): Promise<void>
 }
 
-export function createApps(
-  kubeConfig: KubeConfig,
-  session: FreshReadSession = new FreshReadSession({ timeoutMs: 120_000 }),
-): Apps {
+export function createApps(kubeConfig: KubeConfig, session: FreshReadSession = new FreshReadSession()): Apps {
   const apps = makeApi(kubeConfig, AppsV1Api, session)
   const core = makeApi(kubeConfig, CoreV1Api, session)
 

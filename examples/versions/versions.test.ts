@@ -9,7 +9,7 @@ describe.each(emulatedVersions)('Kubernetes %s', (emulatedVersion) => {
   test.override({ kubeOptions: { emulatedVersion } })
 
   test('a session lists its own write although the cache is behind', async ({ kube, expect }) => {
-    const session = new FreshReadSession({ timeoutMs: 120_000 })
+    const session = new FreshReadSession()
     onTestFinished(() => session.close()) // or a failed test's retry could reach the next test
     const freshFetch = wrapFetch(fetch, session)
     const list = async (send: typeof freshFetch) => (await send(`${CONFIG_MAPS}?resourceVersion=0`)).json()

@@ -3,6 +3,9 @@ import { expect, it } from 'vitest'
 import { playCache } from './cache/play.ts'
 import { describeViolations } from './cache/report.ts'
 import { cacheScriptOf } from './cache/script.ts'
+import { violationsOf as mixedViolationsOf } from './mixed-faults/judge.ts'
+import { playOnMock as playMixedFaults } from './mixed-faults/play.ts'
+import { programOf as mixedFaultsOf } from './mixed-faults/program.ts'
 import { play } from './sessions/play.ts'
 import { scriptOf } from './sessions/script.ts'
 import { violationsOf } from './stalls/judge.ts'
@@ -31,6 +34,12 @@ it(`reads outlast a stall with seed ${SEED}`, async () => {
   const pairs = await playOnMock(programOf(SEED, {}))
   expect(violationsOf(pairs)).toEqual([])
   expect(pairs.length).toBeGreaterThan(50)
+})
+
+it.each(['axios', 'fetch', 'KubeClient'] as const)(`%s outlasts a mix of faults with seed ${SEED}`, async (client) => {
+  const history = await playMixedFaults(client, mixedFaultsOf(SEED))
+  expect(mixedViolationsOf(history)).toEqual([])
+  expect(history.attempts.length).toBeGreaterThan(history.calls.length)
 })
 
 it(`reads from views keep their guarantees and cost rules with seed ${MULTI_NAMESPACE_SEED}`, async () => {

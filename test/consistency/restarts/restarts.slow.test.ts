@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest'
 import { FetchRequest } from '../../../packages/client/src/adapters/fetch/request.ts'
 import { Doubt } from '../../../packages/client/src/retry/doubt.ts'
 import { HeldWrite } from '../../../packages/client/src/session/request/write/held-write.ts'
-import { TrafficControl } from '../../../packages/client/src/retry/traffic-control.ts'
+import { WriteCall } from '../../../packages/client/src/session/request/write/write-call.ts'
 import { DoubtfulWrites } from '../../../packages/client/src/session/request/write/doubtful-writes.ts'
 import { STACKS } from './clients.ts'
 import { GATEWAY_PHASES, PHASES } from './failing-server.ts'
@@ -35,9 +35,7 @@ it.each(Object.keys(TIMED_STACKS).map((name, seed) => ({ name, seed })))(
 )
 
 const treatAs = (verb: 'get' | 'create') =>
-  vi
-    .spyOn(TrafficControl.prototype, 'applyStartUpRule')
-    .mockImplementation(() => ({ verb, replayable: true, earlier: 0 }))
+  vi.spyOn(WriteCall.prototype, 'describeFailure').mockReturnValue({ verb, replayable: true, earlier: 0 })
 
 it.each([
   ['a write was applied twice', 'fetch', () => treatAs('get')],

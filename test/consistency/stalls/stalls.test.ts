@@ -29,14 +29,7 @@ it.each([
   ['a brief pin delayed a read', 0, neverAbandonPins],
   ['a read failed although it had time', 0, neverAbandonPins],
   ['a Retry-After that fits was not', 3, () => vi.spyOn(ProbeQueue.prototype, 'waitForTurn').mockResolvedValue(false)],
-  [
-    'a Retry-After was cut short',
-    0,
-    () =>
-      vi
-        .spyOn(ReadCall.prototype, 'overrideStep')
-        .mockImplementation((_, step) => ('ms' in step ? { ...step, ms: 100 } : step)),
-  ],
+  ['a Retry-After was cut short', 0, () => misreadRetryAfter(100)],
   ['a timeout hid the attempts', 3, () => vi.spyOn(ReadCall.prototype, 'triesSoFar', 'get').mockReturnValue(undefined)],
 ])('the checker finds that %s', { timeout: 120_000 }, async (rule, firstSeed, breakClient) => {
   using _ = breakClient()
@@ -130,7 +123,16 @@ it.each([
 })
 
 function delayRetries() {
-  return vi.spyOn(ReadCall.prototype, 'overrideStep').mockReturnValue({ action: 'wait', ms: 20_000 })
+  return misreadRetryAfter(20_000)
+}
+
+function misreadRetryAfter(hintMs: number) {
+  // oxlint-disable-next-line typescript/unbound-method -- it is applied to the spy's receiver
+  const { describeFailure } = ReadCall.prototype
+  return vi.spyOn(ReadCall.prototype, 'describeFailure').mockImplementation(function (this: ReadCall<never>, ...args) {
+    Object.assign(args[0].outcome, { hintMs })
+    return describeFailure.apply(this, args)
+  })
 }
 
 function countAllAttempts() {

@@ -66,13 +66,26 @@ export function validateOptions<T extends object>(owner: string, options: T | un
     throw ownError(new TypeError(`${owner}: options must be an object, got ${describeSecret(options)}`))
   }
   const given: Record<string, unknown> = {}
-  for (const [name, value] of Object.entries(options ?? {})) {
+  for (const [name, value] of Object.entries(withInherited(options ?? {}, rules))) {
     if (value === undefined) continue
     checkOptionName(owner, name, rules)
     checkOption(owner, name, value, rules[name as keyof T])
     given[name] = value
   }
   return given as T
+}
+
+/**
+ * Returns options whose known names are all own properties, so that a spread keeps them. An instance of a class may
+ * inherit an option, as an `AbortController` does its `signal`.
+ *
+ * @param known has a key for each option
+ */
+export function withInherited<T>(options: T, known: object): T {
+  if (!options || typeof options !== 'object' || Object.getPrototypeOf(options) === Object.prototype) return options
+  const inherited = Object.keys(known).filter((name) => name in options && !Object.hasOwn(options, name))
+  if (inherited.length === 0) return options
+  return { ...options, ...Object.fromEntries(inherited.map((name) => [name, options[name as keyof T]])) }
 }
 
 /** Throws a TypeError unless a result of `validateOptions` has each of `names`. */

@@ -32,11 +32,11 @@ describe('the retry budget, with waitForServerMs: 0', () => {
 })
 
 describe('Retry-After', () => {
-  it('is honoured until maxWaitMs, even with an empty budget', async () => {
+  it('is honoured for 105 s, even with an empty budget', async () => {
     const { fetch, clock, times, session } = setup([THROTTLED], { retryBudget: { capacity: 0 } })
     const gaveUp = new Promise((resolve) => session.on('give-up', resolve))
-    expect((await after(clock, 30_000, fetch(LIST, write))).status).toBe(429)
-    expect(times()).toEqual(Array.from({ length: 31 }, (_, i) => i * 1000))
+    expect((await after(clock, 105_000, fetch(LIST, write))).status).toBe(429)
+    expect(times()).toEqual(Array.from({ length: 106 }, (_, i) => i * 1000))
     expect(await gaveUp).toMatchObject({ reason: 'deadline' })
   })
 

@@ -65,11 +65,11 @@ describe('a hidden Retry-After', () => {
     ['discovery', ({ kube }) => kube.kindOf('example.com/v1', 'things')],
     ['a wait', ({ maps }) => waitFor(maps, 'a', () => false)],
     ['an informer', ({ maps }) => new Informer(maps).start()],
-  ])('does not change the retries of %s', async (_, run) => {
+  ])('does not change the first ten retries of %s', async (_, run) => {
     const timesOf = async (response: Scripted): Promise<number[]> => {
       const client = start([response])
       void Promise.allSettled([run(client)])
-      await client.clock.step(60_000)
+      await client.clock.step(56_000)
       await client.kube.close()
       return client.times()
     }
@@ -79,11 +79,11 @@ describe('a hidden Retry-After', () => {
   it.each<[string, (client: ReturnType<typeof start>) => Promise<unknown>]>([
     ['a get', ({ maps }) => maps.get('a')],
     ['discovery', ({ kube }) => kube.kindOf('example.com/v1', 'things')],
-  ])('paces %s until maxWaitMs once the retry budget is empty', async (_, run) => {
+  ])('paces %s for 105 s once the retry budget is empty', async (_, run) => {
     const client = start([THROTTLED], { retryBudget: { capacity: 1 } })
-    const [result] = await after(client.clock, 60_000, Promise.allSettled([run(client)]))
+    const [result] = await after(client.clock, 120_000, Promise.allSettled([run(client)]))
     expect(result).toMatchObject({ reason: { code: 429 } })
-    expect(client.times()).toEqual([0, ...Array.from({ length: 30 }, (__, index) => 500 + index * 1000)])
+    expect(client.times()).toEqual([0, ...Array.from({ length: 105 }, (__, index) => 500 + index * 1000)])
   })
 
   it('lets a create look up its kind while other reads empty the retry budget', async () => {

@@ -8,16 +8,16 @@ import { FreshReadSession } from '../session/fresh-read-session.ts'
 const throttled = (seconds: number): Scripted => ({ status: 429, headers: { 'retry-after': String(seconds) } })
 const OK = configMap('a', '7')
 
-describe('a Retry-After beyond the default maxWaitMs', () => {
+describe('a long Retry-After', () => {
   it.each([
     ['a read', OBJECT, {}],
     ['a write', LIST, write],
-  ])('is waited out once by %s', async (_, url, init) => {
+  ])('is waited out by %s while it ends within 105 s', async (_, url, init) => {
     const { fetch, clock, times } = setup([throttled(32)], { random: () => 0.999 })
     const response = fetch(url, init)
     await clock.step(200_000)
     expect((await response).status).toBe(429)
-    expect(times()).toEqual([0, 47_984])
+    expect(times()).toEqual([0, 47_984, 95_968])
   })
 
   it.each([25, 28, 30, 32, 60])('of %d seconds is retried by each of many reads', async (seconds) => {
@@ -40,7 +40,7 @@ describe('a Retry-After beyond the default maxWaitMs', () => {
   it.each([
     ["the session's limit", 32, { maxWaitMs: 30_000 }, {}],
     ["the request's limit", 32, {}, { maxWaitMs: 30_000 }],
-    ['a delay of more than a minute', 61, {}, {}],
+    ['a delay of more than 105 s', 106, {}, {}],
   ])('is returned at once with %s', async (_, seconds, options, freshRead) => {
     const { fetch } = setup([throttled(seconds), OK], options)
     expect((await fetch(OBJECT, { freshRead })).status).toBe(429)

@@ -138,7 +138,7 @@ describe('a wait', () => {
   it('gives up after the 429s of one loop', async () => {
     const { session, error } = startWait([{ status: 429, headers: { 'retry-after': '8' } }])
     await error
-    expect(session.stats().sent).toBe(4)
+    expect(session.stats().sent).toBe(14)
   })
 })
 

@@ -10,7 +10,7 @@ interface Situation extends Partial<RequestState> {
 
 function stepAfter(outcome: Outcome, situation: Situation): Step {
   const { maxWaitMs = 30_000, waitForServerMs = 60_000, random = 0, ...request } = situation
-  const budget = { timeoutMs: Infinity, maxWaitMs, extendsAboveMs: Infinity, waitForServerMs }
+  const budget = { timeoutMs: Infinity, maxWaitMs, failureMs: maxWaitMs, waitForServerMs }
   return nextDelay(
     outcome,
     { verb: 'list', replayable: true, earlier: 0, ...request },

@@ -180,8 +180,8 @@ describe('an attempt in flight', () => {
     expect(queries()).toEqual(['PATCH ', '?resourceVersion=7'])
   })
 
-  it('gives a custom fetch no signal', async () => {
-    const session = new FreshReadSession()
+  it('gives a custom fetch no signal without a deadline', async () => {
+    const session = new FreshReadSession({ timeoutMs: Infinity })
     const signals: unknown[] = []
     const fetch = wrapFetch(async (_: unknown, init?: RequestInit) => {
       signals.push(init?.signal)

@@ -53,9 +53,9 @@ describe('a session without options', () => {
   it('waits for the server and for a lagging cache', () => {
     expect(new FreshReadSession().options).toMatchObject({
       waitForServerMs: 60_000,
-      maxWaitMs: 30_000,
       fallback: 'wait',
     })
+    expect(new FreshReadSession().options.maxWaitMs).toBeUndefined()
   })
 })
 

@@ -212,9 +212,9 @@ describe("a request's timeoutMs", () => {
     expect(await finish(http.get(url, { freshRead: { timeoutMs } }))).toMatchObject({ ms })
   })
 
-  it("replaces the session's maxWaitMs", async () => {
+  it("leaves the session's maxWaitMs in force", async () => {
     const { fetch, finish } = setUp({ maxWaitMs: 0 }, THROTTLED, configMap('a', '7'))
-    expect(await finish(fetch(OBJECT, { freshRead: { timeoutMs: 9000 } }))).toMatchObject({ result: { status: 200 } })
+    expect(await finish(fetch(OBJECT, { freshRead: { timeoutMs: 9000 } }))).toMatchObject({ result: { status: 429 } })
   })
 
   it("keeps a Request's referrer", async () => {
@@ -230,15 +230,18 @@ it.each([0, -1, NaN, '5000' as never])('timeoutMs: %j throws, and says how to ha
   await expect(setUp({}).fetch(OBJECT, { freshRead: { timeoutMs } })).rejects.toThrow('above 0, or Infinity')
 })
 
-it.each([{}, { timeoutMs: Infinity }])('with %o, a silent call has no limit and no signal', async (options) => {
-  const { session, clock } = setUp(options)
-  const transport = vi.fn((_url, _init) => new Promise<Response>(() => {}))
-  const onEnd = vi.fn()
-  wrapFetch(transport, session)(OBJECT, { method: 'PATCH' }).then(onEnd, onEnd)
-  await clock.step(HOUR_MS)
-  expect(onEnd).not.toHaveBeenCalled()
-  expect(transport.mock.calls[0]![1].signal).toBeUndefined()
-})
+it.each([{ timeoutMs: Infinity }, { waitForServerMs: Infinity }])(
+  'with %o, a silent call has no limit and no signal',
+  async (options) => {
+    const { session, clock } = setUp(options)
+    const transport = vi.fn((_url, _init) => new Promise<Response>(() => {}))
+    const onEnd = vi.fn()
+    wrapFetch(transport, session)(OBJECT, { method: 'PATCH' }).then(onEnd, onEnd)
+    await clock.step(HOUR_MS)
+    expect(onEnd).not.toHaveBeenCalled()
+    expect(transport.mock.calls[0]![1].signal).toBeUndefined()
+  },
+)
 
 describe("with timeoutMs, the caller's signal", () => {
   it.each([undefined, new RangeError('left the page'), 'a string'])(
@@ -274,12 +277,14 @@ describe("with timeoutMs, the caller's signal", () => {
     const { clock, session } = setUp({ timeoutMs: 5000 })
     const transport = vi.fn(async (_url, _init) => new Response(new ReadableStream()))
     const stop = new AbortController()
-    await wrapFetch(transport, session)(url, { signal: stop.signal })
+    const response = await wrapFetch(transport, session)(url, { signal: stop.signal })
     const { signal } = transport.mock.calls[0]![1]
     await clock.step(HOUR_MS)
     expect(signal.aborted).toBe(false)
     stop.abort()
     expect(signal.aborted).toBe(true)
+    // The signals stay linked only for as long as the caller holds the response.
+    expect(response.bodyUsed).toBe(false)
   })
 
   it.each([OBJECT, LIST, LOG, `${LIST}?watch=true`])('keeps no listener once the body of %s is read', async (url) => {

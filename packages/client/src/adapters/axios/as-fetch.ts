@@ -7,6 +7,7 @@ import { bodyTooLarge } from '../../protocol/body.ts'
 import { type ByteStream, textOf } from '../../protocol/json-lines.ts'
 import { isWrite } from '../../protocol/redirect.ts'
 import { isUnstoredSubresource, parseRequest } from '../../protocol/request-path.ts'
+import { cutOffError } from './cut-off.ts'
 import { type Guard, lengthGuard, methodGuard } from './guards.ts'
 import { skippingHttpCache } from './http-cache.ts'
 import type { ResponseHead } from '../fetch/response.ts'
@@ -104,6 +105,8 @@ async function requestRaw(instance: AxiosLike, config: object, limit: number, gu
   }
   try {
     const result = (await instance.request({ ...config, transformResponse })) as AxiosResponse
+    const cutOff = cutOffError(result)
+    if (cutOff) throw cutOff
     // Prefer `result` if an interceptor has recovered from an error by returning a different response.
     const isReplacement = typeof result?.status === 'number' && result.headers && result.status !== last?.status
     return isReplacement || !last ? result : last

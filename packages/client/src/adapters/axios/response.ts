@@ -5,12 +5,15 @@ import { bytesOf } from '../../protocol/body.ts'
 import { type ByteStream, chunksOf } from '../../protocol/json-lines.ts'
 import { cloneValue, toJsonText } from '../../protocol/json.ts'
 import type { Listener } from '../../session/observe-stream.ts'
+import { cutOffError } from './cut-off.ts'
 import { isNodeStream, observeNodeStream, observeWebStream } from '../streams.ts'
 
 /** An axios response. If `validateStatus` rejected the status, `error` is the error that axios threw. */
 export interface AxiosResult {
   readonly response: AxiosResponse<unknown> & { readonly headers: AxiosHeaders }
   readonly error?: AxiosError | undefined
+  /** Ends a streamed body. If a request has a signal, axios's fetch adapter ignores `cancel()` until the next chunk. */
+  readonly abort?: (reason: unknown) => void
 }
 
 /** The fields that describe the response, if the stream is Node's `IncomingMessage`. */
@@ -31,6 +34,8 @@ export async function readBody({ response }: AxiosResult): Promise<unknown> {
   const isNode = isNodeStream(data)
   if (!isNode && !isWebStream(data)) return data
   const bytes = await bytesOf(chunksOf(data as ByteStream), response.headers)
+  const cutOff = cutOffError(response)
+  if (cutOff) throw cutOff
   response.data = isNode ? data.constructor.from([bytes], { objectMode: false }) : new Response(bytes).body
   for (const name of MESSAGE_FIELDS)
     if (name in data) Reflect.set(response.data as object, name, Reflect.get(data, name))
@@ -40,7 +45,7 @@ export async function readBody({ response }: AxiosResult): Promise<unknown> {
 /** Reports the body to `listener`: immediately if it is complete, otherwise as the caller reads it. */
 export function observeBody(result: AxiosResult, listener: Listener): AxiosResult {
   const { data } = result.response
-  if (isWebStream(data)) result.response.data = observeWebStream(data, listener)
+  if (isWebStream(data)) result.response.data = observeWebStream(data, listener, result.abort)
   else if (isNodeStream(data)) observeNodeStream(data, listener)
   else if (data) {
     listener.transform(typeof data === 'string' || isBytes(data) ? data : toJsonText(data))

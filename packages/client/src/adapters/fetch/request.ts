@@ -1,4 +1,4 @@
-import { isBlob } from '../../lib/platform.ts'
+import { isBlob, isBytes } from '../../lib/platform.ts'
 import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import type { RequestOptions } from '../../session/options.ts'
@@ -51,6 +51,9 @@ export class FetchRequest {
     // Replay a Request's body only for Kubernetes URLs. Replaying needs a clone, which buffers the whole upload.
     this.replayable =
       !isStream(init.body) && (!request || !mayHaveBody(request) || !!parseRequest(this.method, this.url))
+    // Any other request is sent before this call returns, so its body needs no copy.
+    if (init.body && typeof init.body === 'object' && parseRequest(this.method, this.url))
+      init.body = snapshotBody(init.body)
     // Bypass any session inside the wrapped fetch, so that two retry loops do not multiply.
     this.init = { ...init, freshRead: false }
     if (request) this.#inheritDispatcher(visibleDispatcher(request))
@@ -145,6 +148,16 @@ function snapshotInit(given: RequestInit): RequestInit {
   const { headers } = init
   if (headers) init.headers = Symbol.iterator in headers ? new Headers(headers) : { ...headers }
   return init
+}
+
+/** Copies a body that fetch would read synchronously, because the caller may then reuse it. */
+function snapshotBody(body: BodyInit & object): BodyInit {
+  if (body instanceof URLSearchParams) return new URLSearchParams(body)
+  if (!isBytes(body)) return body
+  if (!ArrayBuffer.isView(body)) return body.slice(0)
+  // A Buffer's own `slice` would not copy.
+  const bytes = 'length' in body ? body : new Uint8Array(body.buffer, body.byteOffset, body.byteLength)
+  return Uint8Array.prototype.slice.call(bytes)
 }
 
 /** Normalizes headers for lookup. Returns a Map if they are already normalized, as `Headers` is slow to create. */

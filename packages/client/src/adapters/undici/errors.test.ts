@@ -51,7 +51,7 @@ describe.each([
   })
 
   it("the caller receives the agent's error when the session gives up", async () => {
-    const { send } = await start([{ status: 429, headers: { 'retry-after': '100' } }])
+    const { send } = await start([{ status: 429, headers: { 'retry-after': '106' } }])
     const error = await send('GET', LIST).catch((thrown) => thrown)
     expect(error).toMatchObject({ statusCode: 429 })
     expect(triesOf(error)).toMatchObject([{ status: 429, outcome: 'throttled' }])

@@ -40,8 +40,7 @@ export class UndiciRequest {
    * assumed to have a timeout. Such requests are recognized by their `Sec-Fetch-Mode` header.
    */
   get mayTimeOut(): boolean {
-    const { signal, headersTimeout } = this.options
-    return hasHiddenDeadline(signal) || !!headersTimeout || !!this.header('sec-fetch-mode')
+    return hasHiddenDeadline(this.options.signal) || !!this.header('sec-fetch-mode')
   }
 
   header(name: string): string | undefined {

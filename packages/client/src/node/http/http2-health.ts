@@ -12,7 +12,7 @@ const TICK_MS = 1000
 const MIN_PAUSE_MS = 4000
 /**
  * The interval between pings, and the deadline for a reply. Detecting a dead connection takes up to twice this time,
- * which leaves room for a retry within `maxWaitMs`.
+ * which leaves room for a retry before the call's deadline.
  */
 const PING_INTERVAL_TICKS = 12
 /** If a request and a ping are pending and no data arrives for this many ticks, new requests avoid the connection. */

@@ -233,7 +233,7 @@ describe('after the 429 of a lagging cache', () => {
 
   it('a read whose pin is never reached returns the 429', async () => {
     const { fetch, clock } = await start([NOT_YET, NAMES_20, NOT_YET], UNPIN)
-    expect((await after(clock, 35_000, fetch(CACHED_OBJECT))).status).toBe(429)
+    expect((await after(clock, 110_000, fetch(CACHED_OBJECT))).status).toBe(429)
   })
 
   it('a shared read is retried at the version that the 429 named', async () => {

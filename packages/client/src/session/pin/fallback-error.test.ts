@@ -45,13 +45,14 @@ describe.each(['get', 'list'] as const)("with fallback: 'error', a %s", (verb) =
   })
 
   it.each([
-    [{}, 31_000],
+    [{}, 107_000],
+    [{ maxWaitMs: 30_000 }, 31_000],
     [{ maxWaitMs: 7000 }, 7000],
     [{ maxWaitMs: 0 }, 3000],
     [{ timeoutMs: 3500 }, 3000],
     [{ timeoutMs: 7500 }, 7000],
     [{ timeoutMs: 10_000 }, 7000],
-    [{ timeoutMs: 62_000 }, 59_000],
+    [{ timeoutMs: 62_000 }, 55_000],
   ])('fails with the 504 of a frozen cache with %j, after %d ms', async (options, ms) => {
     const cluster = await start(FROZEN)
     expect(await cluster.timed(cluster[verb](options))).toMatchObject({ error: { code: 504 }, ms })
@@ -100,7 +101,7 @@ describe("with fallback: 'error', lists in the line", () => {
   })
 
   it.each([
-    [{}, 33_000],
+    [{}, 108_000],
     [{ maxWaitMs: 10_000 }, 13_000],
     [{ timeoutMs: 20_000 }, 20_000],
   ])('each fail with a 504 with %j, within %d ms', async (options, maxMs) => {
@@ -124,8 +125,8 @@ describe("with fallback: 'error', an adapter", () => {
   it('returns the last 504, with every attempt in triesOf()', async () => {
     const { fetch, clock } = setup([configMap('a', '7'), NOT_YET], ERROR)
     await fetch(LIST, write)
-    const response = await after(clock, 31_000, fetch(CACHED_OBJECT))
-    expect(triesOf(response)).toMatchObject(Array.from({ length: 8 }, () => ({ status: 504, resourceVersion: '7' })))
+    const response = await after(clock, 107_000, fetch(CACHED_OBJECT))
+    expect(triesOf(response)).toMatchObject(Array.from({ length: 27 }, () => ({ status: 504, resourceVersion: '7' })))
     expect(await response.json()).toMatchObject({ kind: 'Status', code: 504 })
   })
 

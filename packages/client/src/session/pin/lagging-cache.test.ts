@@ -194,7 +194,7 @@ describe('timing', () => {
     expect(clock.pendingTimers).toBe(1)
     controller.abort(new Error('enough'))
     expect(clock.pendingTimers).toBe(0)
-    for (let i = 0; i < 20; i++) await Promise.resolve()
+    await new Promise(setImmediate)
     expect(settled).toHaveBeenCalledWith(new Error('enough'))
     expect(queries()).toHaveLength(2)
   })

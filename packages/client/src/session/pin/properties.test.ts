@@ -248,9 +248,9 @@ describe('a Retry-After', () => {
     expect(await read(`${CACHED_LIST}&limit=5&labelSelector=a`)).toBe('200 after 30005')
   })
 
-  it('that grows slowly extends a call only during its first two minutes', async () => {
+  it('that grows slowly does not extend a call', async () => {
     const { read } = await start(Array.from({ length: 60 }, (_, index) => retryAfter(429, index + 1)))
-    expect(await read(CACHED_OBJECT)).toBe('429 after 136000')
+    expect(await read(CACHED_OBJECT)).toBe('429 after 105000')
   })
 })
 

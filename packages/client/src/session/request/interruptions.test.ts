@@ -411,14 +411,32 @@ describe('new writes', () => {
   })
 })
 
-it('an informer retries within three seconds during a long outage', async () => {
-  const { maps, clock, seen } = start(({ now }) => (now < 120_000 ? GATEWAY : failure(403, 'denied')))
+it('an informer retries within three seconds for as long as a call waits for the server', async () => {
+  const { maps, clock, seen } = start(({ now }) => (now < 59_000 ? GATEWAY : failure(403, 'denied')))
   const informer = new Informer(maps).on('error', () => {})
   informer.start()
-  await clock.step(126_000)
+  await clock.step(65_000)
   informer.stop()
   const times = [...seen.map(({ now }) => now), clock.now()]
   expect(Math.max(...times.slice(1).map((now, index) => now - times[index]!))).toBeLessThanOrEqual(3000)
+})
+
+it.each([
+  [0, 0],
+  [60_000, 60_000],
+  [undefined, 60_000],
+  [300_000, 300_000],
+])('with waitForServerMs: %s, an informer backs off after %d ms of an outage', async (waitForServerMs, fromMs) => {
+  const { maps, clock, seen } = start(() => GATEWAY, undefined, {
+    ...(waitForServerMs !== undefined && { waitForServerMs }),
+  })
+  const informer = new Informer(maps).on('error', () => {})
+  informer.start()
+  await clock.step(fromMs + 180_000)
+  informer.stop()
+  const countIn = (startMs: number) => seen.filter(({ now }) => now >= startMs && now < startMs + 60_000).length
+  if (fromMs > 0) expect(countIn(fromMs - 60_000)).toBeGreaterThan(60)
+  expect(countIn(fromMs + 120_000)).toBeLessThanOrEqual(10)
 })
 
 it.each([2000, 7000, 14_600, 15_400])(

@@ -45,10 +45,10 @@ it("a list behind another list's 504 names the queue list", async () => {
 })
 
 it.each([
-  [{}, 60_000],
-  [{ maxWaitMs: 45_000 }, 45_000],
-])('with %o, the error of a write behind a hung one gives the limit of %i ms', async (options, limitMs) => {
-  const { fetch, clock } = start([{ ...SLOW, after: 100_000 }], options)
+  [{}, 'timeoutMs', 105_000],
+  [{ maxWaitMs: 45_000 }, 'maxWaitMs', 45_000],
+])('with %o, the error of a write behind a hung one names %s and %i ms', async (options, name, limitMs) => {
+  const { fetch, clock } = start([{ ...SLOW, after: 110_000 }], options)
   const [, error] = await Promise.all([fetch(OBJECT, patch), fetch(OBJECT, patch).catch(String), clock.step(200_000)])
-  expect(error).toContain(`raise "maxWaitMs" above the current limit of ${limitMs} ms`)
+  expect(error).toContain(`raise "${name}", which let it wait for ${limitMs} ms`)
 })

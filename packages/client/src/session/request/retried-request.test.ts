@@ -142,11 +142,12 @@ it.each([
   [UNAVAILABLE, { waitForServerMs: 5000 }, 'giving up: waitForServerMs has run out'],
   [UNAVAILABLE, { waitForServerMs: 5000, maxWaitMs: 3000 }, 'giving up: maxWaitMs has run out'],
   [THROTTLED, { timeoutMs: 2500 }, 'giving up: timeoutMs has run out'],
-  [THROTTLED, { waitForServerMs: 5000 }, 'giving up: maxWaitMs has run out'],
+  [THROTTLED, { waitForServerMs: 5000 }, 'giving up: timeoutMs has run out'],
+  [THROTTLED, { maxWaitMs: 5000 }, 'giving up: maxWaitMs has run out'],
 ])('the debug log explains %j with %j', async (response, options, line) => {
   const { maps, clock, lines } = start([response])
   maps.get('a', options as object).catch(ignore)
-  await clock.step(40_000)
+  await clock.step(110_000)
   expect(lines).toContain(`freshread #1 ${line}`)
 })
 

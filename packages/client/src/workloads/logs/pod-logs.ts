@@ -21,6 +21,7 @@ import { type PodResource, podPath, rethrowPodError } from '../pod-request.ts'
 import { refuseBareLimit } from '../../api/transport/call-limits.ts'
 import { ReaderLag } from './reader-lag.ts'
 import { readStream } from '../../api/transport/read-stream.ts'
+import { ownOptions } from '../../api/transport/own-options.ts'
 import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
 import { withNetworkRemedy } from '../../api/explain/outage.ts'
 import { withMessage } from '../../api/explain/remedy.ts'
@@ -134,7 +135,7 @@ async function* followToEnd(
   // The check of the log's end needs timestamps to distinguish identical lines. Do not add them if `limitBytes` is set,
   // because they would count toward that limit.
   const addsTimestamps = !options.timestamps && !previous && limitBytes === undefined
-  const requested = addsTimestamps ? { ...options, timestamps: true } : options
+  const requested = addsTimestamps ? { ...ownOptions(options), timestamps: true } : options
   const { tailLines, sinceSeconds, ...whole } = requested
   const lag = new ReaderLag(pods.client.session.options.clock)
   const received = new LogPosition(!sinceSeconds && tailLines === undefined)
@@ -237,7 +238,7 @@ function logRequest(
   if ('follow' in options)
     throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
   const path = podPath(pods, name, 'log')
-  const { waitForStart, sinceTime: since, ...others } = options
+  const { waitForStart, sinceTime: since, ...others } = ownOptions(options)
   const { container, previous, tailLines, sinceSeconds, timestamps, limitBytes, ...call } = others
   checkOption(owner, 'waitForStart', waitForStart, ofType('boolean'))
   // Throw before the wait for the container's start, and before the read of its pod.

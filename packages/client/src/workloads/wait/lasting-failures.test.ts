@@ -16,7 +16,7 @@ const FAILED_JOB = {
 
 it.each([
   [600_000, {}, 60_000, 503],
-  [600_000, {}, 60_000, 429],
+  [600_000, {}, 105_000, 429],
   [Infinity, { waitForServerMs: 5000 }, 30_000, 503],
   [600_000, { waitForServerMs: 90_000 }, 90_000, 503],
   [20_000, { waitForServerMs: 90_000 }, 20_000, 503],
@@ -46,7 +46,7 @@ it.each([
   { status: 429, seconds: 60, times: 1, exitCode: 3, withinMs: 90_000 },
   { status: 429, seconds: 18, times: 2, exitCode: 3, withinMs: 54_000 },
   { status: 429, seconds: 50, times: 3, exitCode: undefined, withinMs: 150_000 },
-  { status: 429, seconds: 61, times: 1, exitCode: undefined, withinMs: 0 },
+  { status: 429, seconds: 106, times: 1, exitCode: undefined, withinMs: 0 },
 ])(
   'waitForJob reports the exit code $exitCode if its pod list gets $times of $status with Retry-After: $seconds',
   async ({ status, seconds, times, exitCode, withinMs }) => {

@@ -31,7 +31,7 @@ it.each(CHOSEN)('a second page outlasts a lag with %j and %j', async (options, c
 })
 
 it.each([
-  [{}, 31_000],
+  [{}, 107_000],
   [{ maxWaitMs: 10_000 }, 11_000],
   [{ maxWaitMs: 60_000 }, 63_000],
 ])('returns the 504 once maxWaitMs has passed, with %j', async (call, ms) => {
@@ -41,8 +41,8 @@ it.each([
 
 it('a timeout has the last 504 as its cause', async () => {
   const { maps, timed } = await startLagging(0)
-  const result = await timed(maps.get('a', { ...IMPOSSIBLE, timeoutMs: 42_000 }))
-  expect(result).toMatchObject({ error: { name: 'TimeoutError', cause: { code: 504 } }, ms: 42_000 })
+  const result = await timed(maps.get('a', { ...IMPOSSIBLE, timeoutMs: 26_000 }))
+  expect(result).toMatchObject({ error: { name: 'TimeoutError', cause: { code: 504 } }, ms: 26_000 })
 })
 
 it('an abort ends the wait', async () => {
@@ -83,13 +83,13 @@ it('a 504 with Retry-After: 0 causes no busy loop', async () => {
   const session = new FreshReadSession({ clock, random: () => 0 })
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch, session })
   const { error } = await timed(kube.resource('v1', 'namespaces').get('a', IMPOSSIBLE))
-  expect(triesOf(error)).toHaveLength(32)
+  expect(triesOf(error)).toHaveLength(107)
 })
 
 it('reads that start together share their attempts', async () => {
   const { maps, session, timed } = await startLagging(0)
   await timed(Promise.allSettled([1, 2, 3].map(() => maps.get('a', IMPOSSIBLE))))
-  expect(session.stats()).toMatchObject({ shared: 2, sent: 8 })
+  expect(session.stats()).toMatchObject({ shared: 2, sent: 27 })
 })
 
 it.each(CHOSEN)('reads that start a moment apart share a request with %j and %j', async (options, call) => {
@@ -105,7 +105,7 @@ it('simultaneous reads are shared only if they agree on fallback', async () => {
   const { maps, session, timed } = await startLagging(0)
   const reads = [{}, UNPIN, {}, UNPIN].map((call) => maps.get('a', { ...IMPOSSIBLE, ...call }))
   await timed(Promise.allSettled(reads))
-  expect(session.stats()).toMatchObject({ shared: 2, sent: 8 + 2 })
+  expect(session.stats()).toMatchObject({ shared: 2, sent: 27 + 2 })
 })
 
 it("a read that has joined another outlasts that read's timeout", async () => {

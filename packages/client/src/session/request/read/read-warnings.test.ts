@@ -11,7 +11,7 @@ async function warningsOf(first: Scripted, init: RequestInit, options?: SessionO
   const warn = vi.fn()
   const { clock, fetch } = setup([first, stalled], { share: false, warn, ...options })
   await fetch(LIST, init)
-  await after(clock, 60_000, Promise.all([1, 2].map(() => fetch(`${LIST}?resourceVersion=0`))))
+  await after(clock, 120_000, Promise.all([1, 2].map(() => fetch(`${LIST}?resourceVersion=0`))))
   return warn.mock.calls.flat()
 }
 

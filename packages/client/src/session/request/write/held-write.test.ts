@@ -26,7 +26,7 @@ describe.each(PAUSES)('after a %s', (kind) => {
       configMaps.delete('a', { timeoutMs: 20_000 }),
     ].map(outcomeOf)
     await clock.step(3000)
-    pause(kind, 90_000)
+    pause(kind, 105_000)
     await clock.step(laterMs)
     server.always = undefined
     await clock.step(10_000)

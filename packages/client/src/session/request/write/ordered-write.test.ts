@@ -171,11 +171,11 @@ it('keeps later writes queued behind the first when a queued write is aborted', 
 })
 
 it.each([
-  [{}, 60_000],
-  [{ waitForServerMs: 0 }, 30_000],
+  [{}, 105_000],
+  [{ waitForServerMs: 0 }, 105_000],
   [{ maxWaitMs: 2000 }, 2000],
 ])("with %o, a queued write fails unsent after %d ms, with each client's error type", async (options, limitMs) => {
-  const { clock, server, session, fetch, http, configMaps } = await behindSlowWrite(100_000, options)
+  const { clock, server, session, fetch, http, configMaps } = await behindSlowWrite(110_000, options)
   const calls = [fetch(OBJECT, PUT), http.put(OBJECT), configMaps.delete('a', { idempotent: true })].map(outcomeOf)
   await clock.step(limitMs - 1)
   expect(session.stats().end).toBe(0)
@@ -198,7 +198,7 @@ it.each(PAUSES)('does not send a write after a %s beyond its limit', async (kind
   const { clock, pause, server, fetch, configMaps } = await behindSlowWrite(500)
   const calls = [fetch(OBJECT, PUT), configMaps.delete('a', { timeoutMs: 10_000 })].map(outcomeOf)
   await clock.step(100)
-  pause(kind, 90_000)
+  pause(kind, 105_000)
   await clock.step(1000)
   expect(server.writes).toEqual(['PATCH'])
   for (const call of calls) expect(mayHaveBeenApplied(await call)).toBe(false)

@@ -27,10 +27,15 @@ const FIRST_VERSION = '1'
 /** Unlike `/version`, this path fails while etcd is down. */
 export const READINESS_PATH = '/readyz'
 
+export interface ProbingWrite<A extends Answered> extends AttemptInput<A> {
+  /** The latest probe that has asked for a delay, and the delay's end. It outlasts a hold, which may begin again. */
+  delayedProbe: { readonly result: AttemptResponse<A>; readonly until: number } | undefined
+}
+
 export class Probes<A extends Answered> {
   /** The error from the last probe that hit the transport's own timeout. */
   transportError: unknown
-  readonly #write: AttemptInput<A>
+  readonly #write: ProbingWrite<A>
   readonly #observer: AvailabilityObserver
   readonly #collection: string
   readonly #url: string
@@ -40,7 +45,7 @@ export class Probes<A extends Answered> {
   #nextListAt = -Infinity
 
   /** @param ended cancels every request */
-  constructor(write: AttemptInput<A>, observer: AvailabilityObserver, collection: string, ended: AbortSignal) {
+  constructor(write: ProbingWrite<A>, observer: AvailabilityObserver, collection: string, ended: AbortSignal) {
     this.#write = write
     this.#observer = observer
     this.#collection = collection
@@ -111,7 +116,7 @@ export class Probes<A extends Answered> {
 
   /** Never rejects. */
   #get(url: string, timeoutMs: number): Promise<AttemptResponse<A>> {
-    const { exchange, request, settings } = this.#write
+    const { exchange, request, settings, time } = this.#write
     const get = { ...this.#write, request: { ...request, verb: 'get' as const, name: PROBE_NAME, subresource: '' } }
     const plan = { url, resourceVersion: undefined }
     const outgoing = { ...outgoingOf(get, plan), method: 'GET', body: undefined }
@@ -120,6 +125,12 @@ export class Probes<A extends Answered> {
       const reply = trackOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
       const result = await abortable(receive(get, plan, reply), signal)
       if (isTimeout(result.error) && url === this.#url) this.transportError = result.error
+      const { hintMs } = result.outcome
+      // A gateway may deny `/readyz` for good, and lists have their own delay.
+      const applies = url === this.#url || (result.facts.isThrottled && url.includes(READINESS_PATH))
+      // A lagging cache's 429 does not apply to writes.
+      if (hintMs && applies && !result.facts.cache?.awaited)
+        this.#write.delayedProbe = { result, until: time.now + hintMs }
       return result
     }
     const limits = { signal: this.#ended, timeoutMs }

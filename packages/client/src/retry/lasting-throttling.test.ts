@@ -1,5 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
+import { allowWarning } from '../../../../test/setup/warnings.ts'
 import { settle } from '../../test/support/clusters/cluster.ts'
 import { FreshReadSession, KubeClient } from '../index.ts'
 
@@ -32,31 +33,40 @@ const refuseWith = (seconds: string) => (name: string, now: number) => {
 
 it.each([
   ['5', {}, 105_000],
-  ['5', { client: { timeoutMs: Infinity } }, 120_000],
-  ['5', { client: { timeoutMs: 50_000 } }, 45_000],
+  ['5', { client: { timeoutMs: 50_000 } }, 40_000],
+  ['5', { client: { timeoutMs: 30_000 } }, 30_000],
   ['5', { session: { maxWaitMs: 30_000 } }, 30_000],
-  ['61', {}, 0],
-  ['', {}, 23_500],
-])("after another retry's success, Retry-After %j with %j fails at %d ms", async (seconds, options, at) => {
-  const { clock, failureOf } = setup(refuseWith(seconds), options)
-  void failureOf('lucky')
-  expect(await settle(clock, failureOf('a'))).toEqual({ code: 429, at })
+  ['5', { session: { maxWaitMs: 600_000 } }, 600_000],
+  ['61', {}, 61_000],
+  ['60', { client: { timeoutMs: 65_000 } }, 0],
+  ['106', {}, 0],
+  ['', {}, 55_500],
+])("whatever another retry's result, Retry-After %j with %j fails at %d ms", async (seconds, options, at) => {
+  for (const names of [['a'], ['lucky', 'a']]) {
+    const { clock, failureOf } = setup(refuseWith(seconds), options)
+    const failure = names.map(failureOf).at(-1)!
+    await clock.step(at + 1000)
+    expect(await failure).toMatchObject({ at })
+  }
+})
+
+it('timeoutMs: Infinity retries a 429 without end', async () => {
+  const { clock, failureOf } = setup((_, now) => (now < 3_600_000 ? '30' : undefined), {
+    client: { timeoutMs: Infinity },
+  })
+  const failure = failureOf('a')
+  await clock.step(3_600_000)
+  expect(await failure).toBeUndefined()
 })
 
 it.each([
-  ['5', 30_000],
-  ['32', 0],
-])('with waitForServerMs: 0, a 503 with Retry-After %j gets no extra time, and fails at %d ms', async (seconds, at) => {
-  const { clock, failureOf } = setup(refuseWith(seconds), { status: 503, session: { waitForServerMs: 0 } })
-  void failureOf('lucky')
+  ['5', {}, 60_000],
+  ['5', { waitForServerMs: 0 }, 30_000],
+  ['32', { waitForServerMs: 0 }, 0],
+])('a 503 with Retry-After %j and %j is an outage, and fails at %d ms', async (seconds, session, at) => {
+  allowWarning('calls keep trying')
+  const { clock, failureOf } = setup(refuseWith(seconds), { status: 503, session })
   expect(await settle(clock, failureOf('a'))).toEqual({ code: 503, at })
-})
-
-it('a success before the call adds no time', async () => {
-  const { clock, failureOf } = setup(refuseWith('5'))
-  void failureOf('lucky')
-  await clock.step(2000)
-  expect(await settle(clock, failureOf('a'))).toEqual({ code: 429, at: 32_000 })
 })
 
 it('queued calls outlast a server that accepts one request a second', async () => {

@@ -1,0 +1,19 @@
+import { withInherited } from '../../lib/validate.ts'
+import { CALL_RULES } from '../../session/settings.ts'
+
+/** The options of the calls that have no table of rules, because they pass most of their options on. */
+const NAMES = `allVersions allowWatchBookmarks container continue dryRun fieldManager fieldSelector fieldValidation force
+  gracePeriodSeconds ignoreNotFound includeObject keepProtected labelSelector limit limitBytes metadataOnly namespace
+  onOpen preconditions previous propagationPolicy prune resourceVersion resourceVersionMatch sendInitialEvents
+  shardSelector signal sinceSeconds sinceTime tailLines takeOver takeOverFrom timeoutSeconds timestamps tries wait
+  waitForStart`
+
+const KNOWN = /* @__PURE__ */ (() => ({
+  ...CALL_RULES,
+  ...Object.fromEntries(NAMES.split(/\s+/).map((name) => [name, true])),
+}))()
+
+/** Call this before a call's options are spread or split, which would lose an inherited `signal` or `dryRun`. */
+export function ownOptions<T>(options: T): T {
+  return withInherited(options, KNOWN)
+}
