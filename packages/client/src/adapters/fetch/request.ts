@@ -152,7 +152,7 @@ function snapshotInit(given: RequestInit): RequestInit {
 
 /** Copies a body that fetch would read synchronously, because the caller may then reuse it. */
 function snapshotBody(body: BodyInit & object): BodyInit {
-  if (body instanceof URLSearchParams) return new URLSearchParams(body)
+  if (Reflect.get(body, Symbol.toStringTag) === 'URLSearchParams') return new URLSearchParams(body as URLSearchParams)
   if (!isBytes(body)) return body
   if (!ArrayBuffer.isView(body)) return body.slice(0)
   // A Buffer's own `slice` would not copy.
