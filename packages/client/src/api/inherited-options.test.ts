@@ -61,6 +61,8 @@ const CALLS: Record<string, (kube: Kube, options: object) => Promise<unknown>> =
   waitForDeletion: (kube, options) => client.waitForDeletion(maps(kube), 'a', options),
   waitForRollout: (kube, options) => client.waitForRollout(apps(kube), 'a', options),
   waitForManifests: (kube, options) => client.waitForManifests(kube, [OBJECT], options),
+  whenSynced: (kube, options) => new client.Informer(maps(kube)).whenSynced(options),
+  waitForSession: (kube, options) => new client.Informer(maps(kube)).waitForSession(options),
   'view.get': (kube, options) => view(kube).get('a', options),
   'view.list': (kube, options) => view(kube).list(options),
 }
@@ -86,6 +88,15 @@ describe('an AbortController in place of the options', () => {
     const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
     const elector = new client.LeaderElector(leases, { name: 'a', identity: 'me' })
     await elector.run(async () => {}, controller)
+    expect(requests).toEqual([])
+  })
+})
+
+describe('a signal in place of the options', () => {
+  it.each(Object.entries(CALLS))('is refused by %s', async (_, call) => {
+    const { kube, requests } = setUp()
+    await using _kube = { [Symbol.asyncDispose]: () => kube.close() }
+    await expect(async () => call(kube, new AbortController().signal)).rejects.toThrow('Pass { signal }')
     expect(requests).toEqual([])
   })
 })

@@ -83,6 +83,8 @@ export function validateOptions<T extends object>(owner: string, options: T | un
  */
 export function withInherited<T>(options: T, known: object): T {
   if (!options || typeof options !== 'object' || Object.getPrototypeOf(options) === Object.prototype) return options
+  // The call would otherwise ignore the signal.
+  if ('throwIfAborted' in options) throw ownError(new TypeError('The options are an AbortSignal. Pass { signal }'))
   const inherited = Object.keys(known).filter((name) => name in options && !Object.hasOwn(options, name))
   if (inherited.length === 0) return options
   return { ...options, ...Object.fromEntries(inherited.map((name) => [name, options[name as keyof T]])) }

@@ -34,6 +34,15 @@ describe("an outage's minute", () => {
     expect(await finish(LIST)).toMatchObject({ status: 200 })
   })
 
+  it('is shared by the writes that queue for one object', async () => {
+    const { clock, send } = await start(() => DOWN, { waitForServerMs: 10_000 })
+    const saves = [1, 2, 3].map(() => send(OBJECT, { method: 'PUT' }))
+    await send(LIST, { freshRead: { maxWaitMs: 0 } })
+    const later = [1, 2, 3].map(() => send(OBJECT, { method: 'PUT' }))
+    await clock.step(600_000)
+    for (const { ms } of await Promise.all([...saves, ...later])) expect(ms).toBeLessThan(12_000)
+  })
+
   it('starts at the hold of a write that has been throttled', async () => {
     const { clock, send } = await start((now) => (now < 64_500 ? THROTTLED : now < 70_000 ? DOWN : OK))
     const saved = send(OBJECT, { method: 'PUT' })

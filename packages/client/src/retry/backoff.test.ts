@@ -1,0 +1,12 @@
+import { FakeClock } from '@freshread/core/testing'
+import { expect, it } from 'vitest'
+import { Backoff } from './backoff.ts'
+
+it('keeps the delay short for the 410 of a server that is back from a long outage', async () => {
+  const clock = new FakeClock()
+  const backoff = new Backoff({ initialMs: 100, maxMs: 30_000 }, { clock, isOutage: (error) => error === 'refused' })
+  let lastMs = 0
+  for (let attempt = 0; attempt < 20; attempt++) await clock.step((lastMs = backoff.next('refused')))
+  expect(lastMs).toBe(30_000)
+  expect(backoff.next('gone')).toBe(800)
+})
