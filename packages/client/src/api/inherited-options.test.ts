@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { stubClient } from '../../test/support/stubs/stub-client.ts'
 import * as client from '../index.ts'
-import { copyFromPod, portForward } from '../node.ts'
+import { connect, copyFromPod, portForward } from '../node.ts'
 
 type Kube = client.KubeClient
 
@@ -120,6 +120,19 @@ describe('options from a class', () => {
       expect(requests[0]!.url + (await requests[0]!.text())).toMatch(/dryRun(=|":\[")All/)
     },
   )
+
+  it('keep their preconditions', async () => {
+    const { kube, requests } = setUp()
+    const preconditions = Object.create({ uid: '1' })
+    await expect(maps(kube).delete('a', { preconditions })).rejects.toMatchObject({ code: 418 })
+    expect(await requests[0]!.json()).toMatchObject({ preconditions: { uid: '1' } })
+  })
+
+  it("select connect()'s server, beside an option of the client", async () => {
+    const kube = connect(Object.create({ server: 'https://staging.test', token: 't', namespace: 'web' }))
+    expect(kube).toMatchObject({ server: 'https://staging.test', namespace: 'web' })
+    await kube.close()
+  })
 
   it('are validated', () => {
     expect(() => new client.FreshReadSession(Object.create({ maxWaitMs: 'long' }))).toThrow('"maxWaitMs" must be')

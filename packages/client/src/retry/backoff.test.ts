@@ -10,3 +10,13 @@ it('keeps the delay short for the 410 of a server that is back from a long outag
   expect(lastMs).toBe(30_000)
   expect(backoff.next('gone')).toBe(800)
 })
+
+it('keeps the delay short if a gateway resets each quiet stream', async () => {
+  const clock = new FakeClock()
+  const backoff = new Backoff(
+    { initialMs: 100, maxMs: 30_000 },
+    { clock, isOutage: () => true, waitForServerMs: 60_000 },
+  )
+  for (let stream = 0; stream < 20; stream++) await clock.step(backoff.next('reset') + 15_000)
+  expect(backoff.next('reset')).toBe(800)
+})

@@ -244,3 +244,14 @@ describe('the followers of a shared read', () => {
     expect((await follower).ms).toBe(70_100)
   })
 })
+
+it("does not limit the retries of a log that axios buffers by the session's timeoutMs", async () => {
+  const clock = new FakeClock()
+  const server = scriptedFetch(clock, [throttled(8), { body: 'line' }])
+  const http = create({ adapter: 'fetch', env: { fetch: server.fetch } })
+  attachFreshRead(http, new FreshReadSession({ clock, timeoutMs: 5000 }))
+  const log = http.get(`${POD}/log`)
+  await vi.waitFor(() => expect(clock.pendingTimers).toBe(1))
+  await clock.step(20_000)
+  expect(await log).toMatchObject({ status: 200 })
+})

@@ -217,6 +217,15 @@ describe("a request's timeoutMs", () => {
     expect(await finish(fetch(OBJECT, { freshRead: { timeoutMs: 9000 } }))).toMatchObject({ result: { status: 429 } })
   })
 
+  it("does not pass a Request's default referrer", async () => {
+    const transport = vi.fn(async () => Response.json({}))
+    await wrapFetch(transport, new FreshReadSession())(new Request(OBJECT))
+    expect(transport).toHaveBeenCalledWith(
+      expect.any(Request),
+      expect.not.objectContaining({ referrer: 'about:client' }),
+    )
+  })
+
   it("keeps a Request's referrer", async () => {
     const transport = vi.fn(async (input, init) => Response.json(new Request(input, init).referrer))
     const request = new Request(OBJECT, { referrer: 'https://app.test/page' })

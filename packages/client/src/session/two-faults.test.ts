@@ -34,6 +34,11 @@ describe("an outage's minute", () => {
     expect(await finish(LIST)).toMatchObject({ status: 200 })
   })
 
+  it('leaves a 500 its retries', async () => {
+    const { finish } = await start((now) => (now < 35_000 ? DOWN : now < 35_800 ? { status: 500 } : OK))
+    expect(await finish(LIST)).toMatchObject({ status: 200 })
+  })
+
   it('is shared by the writes that queue for one object', async () => {
     const { clock, send } = await start(() => DOWN, { waitForServerMs: 10_000 })
     const saves = [1, 2, 3].map(() => send(OBJECT, { method: 'PUT' }))

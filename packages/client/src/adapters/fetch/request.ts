@@ -109,8 +109,10 @@ export class FetchRequest {
     const changesCache = skipsCache && !init.cache && (!request || request.cache === 'default')
     if (!signal && !changesCache) return init
     // Passing any option to fetch resets a Request's referrer and its policy.
-    const inherited = request && { referrer: request.referrer, referrerPolicy: request.referrerPolicy }
-    return { ...inherited, ...init, ...(signal && { signal }), ...(changesCache && { cache: 'no-store' }) }
+    const inherited = request && { referrerPolicy: request.referrerPolicy }
+    // Omit the default, which hangs Node's fetch under some versions of jsdom.
+    const referrer = request && request.referrer !== 'about:client' && { referrer: request.referrer }
+    return { ...inherited, ...referrer, ...init, ...(signal && { signal }), ...(changesCache && { cache: 'no-store' }) }
   }
 
   /** The second argument of `fetch` for a GET with the same credentials. */
