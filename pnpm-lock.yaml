@@ -341,6 +341,9 @@ importers:
       axios-1.0:
         specifier: npm:axios@1.0.0
         version: axios@1.0.0(debug@4.4.3(supports-color@7.2.0))
+      axios-1.12:
+        specifier: npm:axios@1.12.0
+        version: axios@1.12.0(debug@4.4.3(supports-color@7.2.0))
       axios-1.7:
         specifier: npm:axios@1.7.9
         version: axios@1.7.9(debug@4.4.3(supports-color@7.2.0))
@@ -356,6 +359,9 @@ importers:
       express:
         specifier: ^5.3.0
         version: 5.3.0(supports-color@7.2.0)
+      ky:
+        specifier: 2.3.0
+        version: 2.3.0
       pino:
         specifier: ^10.4.0
         version: 10.4.0
@@ -2363,6 +2369,9 @@ packages:
 
   axios@1.0.0:
     resolution: {integrity: sha512-SsHsGFN1qNPFT5QhSoSD37SHDfGyLSW5AESmyLk2JeCMHv5g0I9g0Hz/zQHx2KNe0jGXh2q2hAm7OdkXm360CA==}
+
+  axios@1.12.0:
+    resolution: {integrity: sha512-oXTDccv8PcfjZmPGlWsPSwtOJCZ/b6W5jAMCNcfwJbCzDckwG0jrYJFaWH1yvivfCXjVzV/SPDEhMB3Q+DSurg==}
 
   axios@1.23.0:
     resolution: {integrity: sha512-S/cGPf+AbgUwF3JU0/oGMEcYCKIcO7srHhHN+Y72g1cP/3pk/S0a7jF8plEXjc+d4QxmTshmK3m7tvSYnEYuCQ==}
@@ -5913,6 +5922,14 @@ snapshots:
       - debug
 
   axios@1.0.0(debug@4.4.3(supports-color@7.2.0)):
+    dependencies:
+      follow-redirects: 1.16.3(debug@4.4.3(supports-color@7.2.0))
+      form-data: 4.0.7
+      proxy-from-env: 1.1.0
+    transitivePeerDependencies:
+      - debug
+
+  axios@1.12.0(debug@4.4.3(supports-color@7.2.0)):
     dependencies:
       follow-redirects: 1.16.3(debug@4.4.3(supports-color@7.2.0))
       form-data: 4.0.7

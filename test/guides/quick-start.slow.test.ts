@@ -4,8 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
-import type { FreshReadSession } from '../../packages/client/src/index.ts'
-import { serve } from '../../packages/mock-server/src/hosts/http.ts'
+import { KubeClient } from '../../packages/client/src/index.ts'
 import { followGuide } from '../../scripts/follow-guide.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
 import { configMap } from '../support/objects.ts'
@@ -39,16 +38,14 @@ test('both tests pass', { timeout: 120_000 }, async () => {
 
 test('both tests fail without the session', { timeout: 120_000 }, async () => {
   const project = createProject()
-  project.edit('settings.js', 'attachFreshRead(http, session)', '')
+  project.edit('settings.js', 'attachFreshRead(http, kube)', 'http.defaults.baseURL = kube.baseURL')
   expect(await project.runTests()).toMatchObject({ numPassedTests: 0, numFailedTests: 2 })
 })
 
 test('the program lists its ConfigMap under lag, and deletes it', { timeout: 120_000 }, async () => {
-  const { url, server, close } = await serve()
-  onTestFinished(() => close())
+  const { server } = await startSampleCluster({ tls: true })
   server.control.lag(200)
   const project = createProject()
-  project.edit('app.js', 'http://127.0.0.1:8001', url)
 
   const { stdout, stderr } = await project.node('app.js')
 
@@ -58,17 +55,15 @@ test('the program lists its ConfigMap under lag, and deletes it', { timeout: 120
 })
 
 test('the program deletes its ConfigMap although the list is forbidden', { timeout: 120_000 }, async () => {
-  const { url, server, names } = await startSampleCluster()
+  const { server, names } = await startSampleCluster()
   server.control.fail({ status: 403, match: { verb: 'list' } })
   const project = createProject()
-  project.edit('app.js', 'http://127.0.0.1:8001', url)
 
   await expect(project.node('app.js')).rejects.toThrow('403')
   expect(await names('configmaps')).not.toContain('freshread-quick-start')
 })
 
 interface Settings {
-  readonly session: FreshReadSession
   create(name: string): Promise<{ data: { metadata: object } }>
   remove(metadata: object): Promise<unknown>
 }
@@ -77,9 +72,10 @@ interface Settings {
 async function startSettings() {
   const cluster = await startSampleCluster()
   const code = sampleWith('docs/quick-start.md', 'function createSettings')
-  const { createSettings } = await importSample<{ createSettings: (url: string) => Settings }>(code)
-  const settings = createSettings(cluster.url)
-  onTestFinished(() => settings.session.close())
+  const { createSettings } = await importSample<{ createSettings: (kube: KubeClient) => Settings }>(code)
+  const kube = new KubeClient({ baseURL: cluster.url })
+  onTestFinished(() => kube.session.close())
+  const settings = createSettings(kube)
   const { metadata } = (await settings.create('theme')).data
   cluster.server.journal.clear()
   return { ...cluster, settings, metadata }

@@ -19,6 +19,8 @@ export interface Setup {
   readonly library: 'http2' | 'fetch' | 'ky' | 'axios'
   /** The checkout whose `connect()` or adapter to use. Default: the plain library. */
   readonly checkout?: string
+  /** fetch or axios sends through `connect()`, instead of having only a session. */
+  readonly connects?: boolean
   /** Passed to `connect()` or the session. */
   readonly options?: { readonly defaults: '2027-01' } | undefined
 }
@@ -41,13 +43,15 @@ interface Client {
   get(): Promise<unknown>
   patch(): Promise<unknown>
   update(): Promise<unknown>
-  list?(): Promise<unknown>
+  list(): Promise<unknown>
   watch?(events: number): Promise<void>
 }
 
 const COLLECTION = '/api/v1/namespaces/default/configmaps'
+const CACHED_LIST = '/api/v1/pods?resourceVersion=0'
 const TOKEN = 'benchmark'
-const HEADERS = { accept: 'application/json', authorization: `Bearer ${TOKEN}` }
+const setup = JSON.parse(process.argv[2]!) as Setup
+const HEADERS = { accept: 'application/json', ...(!setup.connects && { authorization: `Bearer ${TOKEN}` }) }
 const PATCH_HEADERS = { ...HEADERS, 'content-type': 'application/merge-patch+json' }
 const PATCH = { data: { 'key-0': 'changed' } }
 const PUT_HEADERS = { ...HEADERS, 'content-type': 'application/json' }
@@ -57,7 +61,6 @@ const LARGE = {
   data: Object.fromEntries(Array.from({ length: 2000 }, (_, index) => [`key-${index}`, crypto.randomUUID()])),
 }
 
-const setup = JSON.parse(process.argv[2]!) as Setup
 const client = await { http2: http2Client, fetch: fetchClient, ky: kyClient, axios: axiosClient }[setup.library]()
 process.on('message', (batch: Batch) => void measure(batch).then((cost) => process.send!(cost)))
 process.on('disconnect', () => process.exit())
@@ -73,7 +76,7 @@ async function measure({ operation, count, countsPromises }: Batch): Promise<Cos
   const heapBefore = getHeapStatistics().used_heap_size
   const cpuBefore = process.cpuUsage()
   if (operation === 'watch') await client.watch!(count)
-  else for (let done = 0; done < count; done++) await client[operation]!()
+  else for (let done = 0; done < count; done++) await client[operation]()
   const { user, system } = process.cpuUsage(cpuBefore)
   stopCounting?.()
   let allocated = getHeapStatistics().used_heap_size - heapBefore
@@ -89,13 +92,15 @@ function load<Entry>(name: string): Promise<Entry> {
 
 async function fetchClient(): Promise<Client> {
   const entry = setup.checkout ? await load<typeof FetchEntry>('fetch') : undefined
-  const send = entry ? entry.wrapFetch(fetch, new entry.FreshReadSession(setup.options)) : fetch
+  const kube = setup.connects ? await connectTo({ server: setup.plainUrl }) : undefined
+  const send = kube?.fetch ?? entry?.wrapFetch(fetch, new entry.FreshReadSession(setup.options)) ?? fetch
   const url = `${setup.plainUrl}${COLLECTION}/settings`
   return {
     get: async () => (await send(url, { headers: HEADERS })).json(),
     patch: async () =>
       (await send(url, { method: 'PATCH', headers: PATCH_HEADERS, body: JSON.stringify(PATCH) })).json(),
     update: async () => (await send(url, { method: 'PUT', headers: PUT_HEADERS, body: JSON.stringify(LARGE) })).json(),
+    list: async () => (await send(setup.plainUrl + CACHED_LIST, { headers: HEADERS })).json(),
   }
 }
 
@@ -106,6 +111,7 @@ async function kyClient(): Promise<Client> {
     get: () => ky.get(url, { headers: HEADERS }).json(),
     patch: () => ky.patch(url, { headers: PATCH_HEADERS, json: PATCH }).json(),
     update: () => ky.put(url, { headers: PUT_HEADERS, json: LARGE }).json(),
+    list: () => ky.get(setup.plainUrl + CACHED_LIST, { headers: HEADERS }).json(),
   }
 }
 
@@ -113,25 +119,30 @@ async function axiosClient(): Promise<Client> {
   const { create } = await import('axios')
   const http = create({ baseURL: setup.plainUrl, headers: HEADERS, proxy: false })
   const entry = setup.checkout ? await load<typeof AxiosEntry>('axios') : undefined
-  entry?.attachFreshRead(http, new entry.FreshReadSession(setup.options))
+  const kube = setup.connects ? await connectTo({ server: setup.plainUrl }) : undefined
+  entry?.attachFreshRead(http, kube ?? new entry.FreshReadSession(setup.options))
   return {
     get: () => http.get(`${COLLECTION}/settings`),
     patch: () => http.patch(`${COLLECTION}/settings`, PATCH, { headers: PATCH_HEADERS }),
     update: () => http.put(`${COLLECTION}/settings`, LARGE),
+    list: () => http.get(CACHED_LIST),
   }
 }
 
-async function http2Client(): Promise<Client> {
-  if (!setup.checkout) return plainHttp2()
+async function connectTo(cluster: object): Promise<ReturnType<typeof NodeEntry.connect>> {
   const { connect } = await load<typeof NodeEntry>('node')
-  const ca = setup.caFile ? { 'certificate-authority': setup.caFile } : { 'certificate-authority-data': btoa(setup.ca) }
-  const cluster = { server: setup.url, ...ca }
   const config = JSON.stringify({
     clusters: [{ name: 'benchmark', cluster }],
     users: [{ name: 'benchmark', user: { token: TOKEN } }],
     contexts: [{ name: 'benchmark', context: { cluster: 'benchmark', user: 'benchmark' } }],
   })
-  const kube = connect({ config, context: 'benchmark', trusted: true, ...setup.options })
+  return connect({ config, context: 'benchmark', trusted: true, ...setup.options })
+}
+
+async function http2Client(): Promise<Client> {
+  if (!setup.checkout) return plainHttp2()
+  const ca = setup.caFile ? { 'certificate-authority': setup.caFile } : { 'certificate-authority-data': btoa(setup.ca) }
+  const kube = await connectTo({ server: setup.url, ...ca })
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   return {
     get: () => configMaps.get('settings'),

@@ -1,11 +1,12 @@
 // Client CPU, allocated bytes and promises for a GET of a 1 kB ConfigMap, a merge patch, an update of 100 kB, a watch event
 // and a compressed list of 2,000 pods over TLS:
 // connect() against node:http2 with JSON.parse. `--library fetch` or `--library axios`
-// compares that library with and without a session instead, and fetch also with ky. Unlike CPU time, the two counts
-// repeat on a busy machine. `--ca-file` gives connect() its CA in a file, as in a pod.
+// compares that library alone, with a session and with connect() instead, and fetch also with ky. Their list has 200 pods,
+// and is not compressed. Unlike CPU time, the two counts repeat on a busy machine.
+// `--ca-file` gives connect() its CA in a file, as in a pod.
 // `--against` adds another checkout, and `--profile` writes the clients' CPU profiles.
 //   node --conditions=@freshread/source benchmarks/client/request/main.ts
-//     [--library http2] [--rounds 21] [--requests 500] [--only get] [--ca-file] [--against DIRECTORY] [--profile DIRECTORY]
+//     [--library http2] [--rounds 21] [--requests 500] [--only get,list] [--ca-file] [--against DIRECTORY] [--profile DIRECTORY]
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -22,10 +23,11 @@ interface Contender {
 
 const OPERATIONS: Readonly<Record<string, readonly Operation[]>> = {
   http2: ['get', 'patch', 'update', 'watch', 'list'],
-  fetch: ['get', 'patch', 'update'],
-  axios: ['get', 'patch', 'update'],
+  fetch: ['get', 'patch', 'update', 'list'],
+  axios: ['get', 'patch', 'update', 'list'],
 }
 const WARM_UP_ROUNDS = 10
+const CHECKOUT = resolve(import.meta.dirname, '../../..')
 /** Multiplies `--requests` for each operation. A watch event costs much less than a GET, and a list much more. */
 const COUNT_PER_REQUEST: Readonly<Record<Operation, number>> = { get: 1, patch: 1, update: 0.05, watch: 5, list: 0.005 }
 
@@ -49,12 +51,14 @@ const caFile = values['ca-file'] ? writeCaFile(address.ca) : undefined
 const clients = [
   await startClient(library),
   ...(library === 'fetch' ? [await startClient('ky')] : []),
-  await startFreshRead('FreshRead', resolve(import.meta.dirname, '../../..')),
+  await startFreshRead('FreshRead', CHECKOUT),
+  ...(library === 'http2' ? [] : [await startClient('connect()', CHECKOUT, { connects: true })]),
   ...(values.against ? [await startFreshRead('other checkout', resolve(values.against))] : []),
 ]
 
-for (const operation of operations.filter((name) => name.includes(values.only))) {
-  const count = Math.ceil(Number(values.requests) * COUNT_PER_REQUEST[operation])
+for (const operation of operations.filter((name) => !values.only || values.only.split(',').includes(name))) {
+  const isShortList = operation === 'list' && library !== 'http2'
+  const count = Math.ceil(Number(values.requests) * COUNT_PER_REQUEST[operation] * (isShortList ? 10 : 1))
   const rounds: Cost[][] = []
   for (let round = -WARM_UP_ROUNDS; round < Number(values.rounds); round++) {
     // The clients take turns, so that each ratio compares batches that ran under the same load.
@@ -79,15 +83,15 @@ function writeCaFile(ca: string): string {
 function startFreshRead(name: string, checkout: string): Promise<Contender> {
   // A checkout with this file needs the date for the behaviour that is the default here.
   const needsDate = existsSync(join(checkout, 'packages/client/src/session/dated-defaults.ts'))
-  return startClient(name, checkout, needsDate ? { defaults: '2027-01' } : undefined)
+  return startClient(name, checkout, needsDate ? { options: { defaults: '2027-01' } } : {})
 }
 
 /** Forks a client process. Without `checkout`, it runs the library called `name` without FreshRead. */
-async function startClient(name: string, checkout?: string, options?: Setup['options']): Promise<Contender> {
+async function startClient(name: string, checkout?: string, more?: Partial<Setup>): Promise<Contender> {
   const profiling = values.profile
     ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`, `--cpu-prof-name=${name.replace(/\W/g, '-')}.cpuprofile`]
     : []
-  const setup = { ...address, caFile, library: checkout ? library : name, checkout, options }
+  const setup = { ...address, caFile, library: checkout ? library : name, checkout, ...more }
   const child = fork(new URL('client.ts', import.meta.url), [JSON.stringify(setup)], {
     execArgv: [...process.execArgv, ...profiling],
   })

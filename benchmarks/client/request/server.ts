@@ -1,5 +1,5 @@
 // An HTTP/2 server that returns a 1 kB ConfigMap, a watch of it, or a compressed list of pods, and an HTTP/1.1 server
-// without TLS for the ConfigMap. It sends their URLs and the CA to its parent.
+// without TLS for the ConfigMap and a shorter list. It sends their URLs and the CA to its parent.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { type ServerHttp2Stream, createSecureServer } from 'node:http2'
@@ -16,7 +16,13 @@ let version = 1000
 const items = Array.from({ length: 2000 }, (_, index) => pod(index, version, false))
 const podList = gzipSync(JSON.stringify({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items }), { level: 1 })
 
+const shortItems = JSON.stringify(items.slice(0, 200))
+
 const plainServer = createServer((request, response) => {
+  if (request.url!.includes('/pods')) {
+    const head = `{"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"${version}"},"items":`
+    return void response.writeHead(200, responseHeaders()).end(`${head}${shortItems}}`)
+  }
   if (request.method !== 'GET') version++
   request
     .resume()

@@ -11,8 +11,13 @@ import {
 } from '@freshread/client'
 import type { V1ConfigMapList } from '@kubernetes/client-node'
 import axiosRetry, { exponentialDelay } from 'axios-retry'
-import { type Send, axiosSender, kubeClientSender } from '../../../packages/client/test/support/http-clients.ts'
-import { axiosFor, connectTo } from '../../../test/consistency/restarts/clients.ts'
+import {
+  type Send,
+  axiosSender,
+  fetchSender,
+  kubeClientSender,
+} from '../../../packages/client/test/support/http-clients.ts'
+import { axiosFor, axiosWith, connectTo } from '../../../test/consistency/restarts/clients.ts'
 import { GATEWAY_URL } from '../../../test/consistency/restarts/gateways.ts'
 import { LATE_EVENT_PROGRAMS, type LateEventProgram } from '../../../test/consistency/stalls/late-events.ts'
 import type { RealServer } from '../../../test/support/real-server/real-server.ts'
@@ -45,12 +50,14 @@ export interface Scene {
   readonly measure: (freeze: Freeze) => Promise<object>
 }
 
-/** `axios` and `connect()` have a session. The other two have none. */
-type Library = 'axios' | 'connect()' | 'client-node' | 'axios-retry'
+/** Only `client-node` and `axios-retry` have no session. */
+type Library = 'axios' | 'connect()' | 'kube.fetch' | 'axios with connect()' | 'client-node' | 'axios-retry'
 
 export const SCENES: readonly Scene[] = [
   { title: 'lone user, axios, cached lists', measure: loneUser('axios', CACHED) },
   { title: 'lone user, connect(), cached lists', measure: loneUser('connect()', CACHED) },
+  { title: 'lone user, kube.fetch, cached lists', measure: loneUser('kube.fetch', CACHED) },
+  { title: 'lone user, axios with connect(), cached lists', measure: loneUser('axios with connect()', CACHED) },
   { title: 'lone user, connect(), plain lists', measure: loneUser('connect()', '') },
   { title: 'lone user, client-node, plain lists', measure: loneUser('client-node', '') },
   { title: 'lone user, axios-retry, plain lists', measure: loneUser('axios-retry', '') },
@@ -86,7 +93,10 @@ function senderOf(library: Exclude<Library, 'client-node'>): Send {
     return axiosSender(http)
   }
   const session = new FreshReadSession()
-  return library === 'axios' ? axiosSender(axiosFor(TARGET, session)) : kubeClientSender(connectTo(TARGET, session))
+  if (library === 'axios') return axiosSender(axiosFor(TARGET, session))
+  const kube = connectTo(TARGET, session)
+  if (library === 'connect()') return kubeClientSender(kube)
+  return library === 'kube.fetch' ? fetchSender('', kube.fetch) : axiosSender(axiosWith(kube))
 }
 
 function loneUser(library: Library, query: string): Scene['measure'] {

@@ -27,6 +27,12 @@ const podsOf = (kube: KubeClient) => kube.resource('v1', 'pods', { namespace })
 const KUBE_CALLS: Readonly<Record<string, (kube: KubeClient) => Promise<unknown>>> = {
   get: (kube) => podsOf(kube).get('a'),
   delete: (kube) => podsOf(kube).delete('a'),
+  fetch: (kube) => kube.fetch(MAP, { method: 'DELETE' }),
+  axios(kube) {
+    const http = create()
+    attachFreshRead(http, kube)
+    return http.delete(MAP)
+  },
   watch: (kube) => podsOf(kube).watch()[Symbol.asyncIterator]().next(),
   exec: (kube) => execInPod(podsOf(kube), 'a', ['true']),
   followLogs: (kube) => followLogs(podsOf(kube), 'a')[Symbol.asyncIterator]().next(),

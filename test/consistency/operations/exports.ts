@@ -52,7 +52,8 @@ function methodsOf(owner: string, object: object): string[] {
 export async function publicNames(): Promise<Set<string>> {
   const manifest = readFileSync(new URL('../../../packages/client/package.json', import.meta.url), 'utf8')
   const entries = Object.keys((JSON.parse(manifest) as { exports: object }).exports)
-  const names: string[] = []
+  // This function comes from a getter.
+  const names = ['KubeClient.fetch']
   for (const entry of entries.filter((name) => !name.endsWith('.json'))) {
     for (const [name, value] of Object.entries((await import(`@freshread/client${entry.slice(1)}`)) as object)) {
       const { prototype } = Object(value) as { prototype?: object }

@@ -329,12 +329,16 @@ interface Call {
 }
 
 /** A read and a write through another HTTP client. `send` resolves with the response's status. */
-function adapter(name: string, send: (w: World, call: Call) => Promise<number>): Operation[] {
+function adapter(
+  name: string,
+  send: (w: World, call: Call) => Promise<number>,
+  details: Details = OWN_LIMITS,
+): Operation[] {
   const headers = { 'content-type': 'application/json' }
   const run = (call: Call) => async (w: World) => assert.match(String(await send(w, call)), /^20/)
   return [
-    read(`${name} (a read)`, run({ method: 'GET', headers }), OWN_LIMITS),
-    write(`${name} (a write)`, run({ method: 'POST', headers, body: JSON.stringify(NEW) }), OWN_LIMITS),
+    read(`${name} (a read)`, run({ method: 'GET', headers }), details),
+    write(`${name} (a write)`, run({ method: 'POST', headers, body: JSON.stringify(NEW) }), details),
   ]
 }
 
@@ -363,6 +367,16 @@ const ADAPTERS = [
     attachFreshRead(axios, w.session)
     return (await axios.request({ url: path(w), ...(body && { data: body }), ...call })).status
   }),
+  ...adapter('KubeClient.fetch', async (w, call) => (await w.kube.fetch(path(w), call)).status, {}),
+  ...adapter(
+    'attachFreshRead (with a client)',
+    async (w, { body, ...call }) => {
+      const axios = createAxios()
+      attachFreshRead(axios, w.kube)
+      return (await axios.request({ url: path(w), ...(body && { data: body }), ...call })).status
+    },
+    {},
+  ),
   ...adapter('freshReadInterceptor', async (w, call) => {
     const dispatcher = dispatcherOf(w).compose(freshReadInterceptor(w.session))
     return (await dispatcher.request({ origin: BASE, path: path(w), ...call })).statusCode

@@ -55,6 +55,13 @@ export function axiosFor({ url, token }: Target, session?: FreshReadSession): Ax
   return instance
 }
 
+/** An axios instance that has only a client. */
+export function axiosWith(kube: KubeClient): AxiosInstance {
+  const instance = create()
+  attachFreshRead(instance, kube)
+  return instance
+}
+
 export function over(send: Send): Client {
   return async ({ name, ...request }) => {
     const response = await send({ ...request, path: pathOf(name) })
@@ -110,6 +117,23 @@ const OWN_RETRIES = 1000
 const OWN_DELAY_MS = 20
 const RETRY_AGENT = { maxRetries: OWN_RETRIES, minTimeout: OWN_DELAY_MS, maxTimeout: OWN_DELAY_MS }
 
+function overAxiosRetry(instance: AxiosInstance): Client {
+  axiosRetry(instance, {
+    retries: OWN_RETRIES,
+    retryDelay: () => OWN_DELAY_MS,
+    // Keep axios-retry's default condition, which retries even a POST after a network error. This tests that the
+    // session prevents that unsafe retry.
+    retryCondition: (error) => !error.config?.signal?.aborted && isNetworkOrIdempotentRequestError(error),
+  })
+  return overAxios(instance)
+}
+
+function overKy(url: string, fetch: FreshReadSession['fetch']): Client {
+  const retry = { limit: OWN_RETRIES, backoffLimit: OWN_DELAY_MS, afterStatusCodes: [] }
+  return ({ name, body: json, method, signal = null }) =>
+    ky(url + pathOf(name), { method, signal, json, fetch, retry, timeout: false }).json()
+}
+
 export const STACKS: Readonly<Record<string, Stack>> = {
   'connect()': { hasOptions: true, create: (target, session) => overKubeClient(connectTo(target, session)) },
   KubeClient: {
@@ -124,28 +148,24 @@ export const STACKS: Readonly<Record<string, Stack>> = {
   axios: { hasOptions: true, create: (target, session) => overAxios(axiosFor(target, session)) },
   'client-node': { create: overClientNode },
   undici: { create: (target, session) => overUndici(target, new Agent().compose(freshReadInterceptor(session))) },
-  'axios-retry': {
-    hasOwnRetries: true,
-    create(target, session) {
-      const instance = axiosFor(target, session)
-      axiosRetry(instance, {
-        retries: OWN_RETRIES,
-        retryDelay: () => OWN_DELAY_MS,
-        // Keep axios-retry's default condition, which retries even a POST after a network error. This tests that the
-        // session prevents that unsafe retry.
-        retryCondition: (error) => !error.config?.signal?.aborted && isNetworkOrIdempotentRequestError(error),
-      })
-      return overAxios(instance)
-    },
+  'axios-retry': { hasOwnRetries: true, create: (target, session) => overAxiosRetry(axiosFor(target, session)) },
+  ky: { hidesBodies: true, hasOwnRetries: true, create: ({ url }, { fetch }) => overKy(url, fetch) },
+  'kube.fetch': {
+    hasOptions: true,
+    create: (target, session) => over(fetchSender('', connectTo(target, session).fetch)),
   },
-  ky: {
+  'axios with connect()': {
+    hasOptions: true,
+    create: (target, session) => overAxios(axiosWith(connectTo(target, session))),
+  },
+  'axios-retry with connect()': {
+    hasOwnRetries: true,
+    create: (target, session) => overAxiosRetry(axiosWith(connectTo(target, session))),
+  },
+  'ky with connect()': {
     hidesBodies: true,
     hasOwnRetries: true,
-    create({ url }, { fetch }) {
-      const retry = { limit: OWN_RETRIES, backoffLimit: OWN_DELAY_MS, afterStatusCodes: [] }
-      return ({ name, body: json, method, signal = null }) =>
-        ky(url + pathOf(name), { method, signal, json, fetch, retry, timeout: false }).json()
-    },
+    create: (target, session) => overKy(target.url, connectTo(target, session).fetch),
   },
   'RetryAgent above': {
     hasOwnRetries: true,

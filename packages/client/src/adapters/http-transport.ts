@@ -1,6 +1,7 @@
 // The interface between a KubeClient and the HTTP library below it. fetch, axios and our client for Node implement it.
+import { textOfBytes } from '../lib/platform.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
-import type { ChunkSource } from '../protocol/json-lines.ts'
+import { type ByteStream, type ChunkSource, textOf } from '../protocol/json-lines.ts'
 import type { CacheBypass } from '../session/exchange.ts'
 import { callFetch } from './fetch/call-fetch.ts'
 import { type ResponseHead, createResponse } from './fetch/response.ts'
@@ -43,7 +44,7 @@ export class RawResponse {
   readonly headers: HeaderLookup
   /** The decompressed body. */
   readonly body: Uint8Array<ArrayBuffer> | ChunkSource
-  readonly #head: ResponseHead
+  readonly head: ResponseHead
 
   /** @param head has lower-case header names */
   constructor(head: ResponseHead, body: RawResponse['body']) {
@@ -51,13 +52,29 @@ export class RawResponse {
     this.ok = head.status >= 200 && head.status < 300
     this.headers = { get: (name) => head.headers[name] }
     this.body = body
-    this.#head = head
+    this.head = head
   }
 
   /** @param body the bytes to use if this response's own stream has already been read */
   toFetchResponse(body: RawResponse['body'] = this.body): Response {
-    return createResponse('getReader' in body ? toReadableStream(body) : body, this.#head)
+    return createResponse('getReader' in body ? toReadableStream(body) : body, this.head)
   }
+
+  /** The members that axios reads for a response that it parses. Its headers stay a plain object. */
+  toTextResponse(): ResponseHead & Pick<Response, 'text'> {
+    const { body } = this
+    const { status, statusText = '', headers } = this.head
+    return {
+      status,
+      statusText,
+      headers,
+      text: async () => ('getReader' in body ? textOf(body as ByteStream) : textOfBytes(body)),
+    }
+  }
+}
+
+export function toFetchResponse(response: TransportResponse): Response {
+  return response instanceof RawResponse ? response.toFetchResponse() : response
 }
 
 /** Creates a transport that sends through a `fetch` function. */

@@ -5,7 +5,6 @@ import { clientOf } from '../../test/support/kube.ts'
 import { delay } from '../lib/clock.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { KubeClient, type KubeClientOptions } from './kube-client.ts'
-import { sendRawRequest } from './transport/raw-request.ts'
 import { NODE_TRANSPORT } from './transport/server-link.ts'
 import type { WebSocketLike } from './transport/websocket/websocket.ts'
 
@@ -35,7 +34,8 @@ it.each<[string, (kube: KubeClient) => Promise<unknown>]>([
   ['watch', (kube) => mapsOf(kube).watch().next()],
   ['discover', (kube) => kube.discover()],
   ['upgrade', (kube) => kube.upgrade({ method: 'GET', path: '/exec' }, [])],
-  ['a raw request', (kube) => sendRawRequest(kube, { method: 'GET', target: '/version' })],
+  ['fetch', (kube) => kube.fetch('/version')],
+  ['fetch without the session', (kube) => kube.fetch('/version', { freshRead: false })],
   ['a client derived later', (kube) => mapsOf(kube.with({ token: 't' })).get('a')],
 ])('%s fails after close, without a request', async (_, call) => {
   const kube = clientOf(cluster)

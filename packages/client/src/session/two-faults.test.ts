@@ -42,7 +42,7 @@ describe("an outage's minute", () => {
   it('is shared by the writes that queue for one object', async () => {
     const { clock, send } = await start(() => DOWN, { waitForServerMs: 10_000 })
     const saves = [1, 2, 3].map(() => send(OBJECT, { method: 'PUT' }))
-    await send(LIST, { freshRead: { maxWaitMs: 0 } })
+    await send(LIST, { freshRead: { maxWaitMs: 0 } } as RequestInit)
     const later = [1, 2, 3].map(() => send(OBJECT, { method: 'PUT' }))
     await clock.step(600_000)
     for (const { ms } of await Promise.all([...saves, ...later])) expect(ms).toBeLessThan(12_000)

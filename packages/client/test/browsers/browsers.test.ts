@@ -38,7 +38,10 @@ function faultyServer(corsHeaders = new Map<string, string>()): RequestListener 
     if (namespace === 'no-headers') return
     if (namespace === 'endless-body') response.write('{')
     else if (namespace === 'throttled' && isFirst) response.writeHead(429, { 'retry-after': '0' }).end(THROTTLED)
-    else if (namespace === 'throttled') request.pipe(response.writeHead(201))
+    else if (namespace === 'long')
+      response.end(JSON.stringify({ ...LIST, items: Array.from({ length: 30_000 }, () => OBJECT) }))
+    else if (namespace === 'redirected') response.writeHead(302, { location: '/login' }).end()
+    else if (namespace === 'throttled' || namespace === 'echo') request.pipe(response.writeHead(201))
     else if (searchParams.has('watch')) response.flushHeaders()
     else if (namespace.startsWith('cut-') && isFirst) {
       response.setHeader('content-length', body.length).write(body.slice(0, 20), () => request.socket.end())
@@ -67,6 +70,13 @@ await describeBrowsers(ENGINES, (tab) => {
       ['retries a list whose body is cut', 'listAfterCutBody', 1],
       ['retries a wrapped fetch whose body is cut', 'fetchAfterCutBody', 200],
       ["sends a Request's body again after a 429", 'requestRepeated', { metadata: { name: 'sent' } }],
+      ['shares a list of several chunks', 'sharedLongList', [30_000, 30_000, 30_000]],
+      ['lists through kube.fetch', 'clientsLongList', 30_000],
+      ["sends a Request's body through kube.fetch", 'clientsRequest', { sent: true }],
+      ['rejects a redirect of kube.fetch', 'clientsRedirect', 'TypeError'],
+      ['sends through axios with a client', 'axiosWithClient', { sent: true }],
+      ['rejects a redirect of axios with a client', 'axiosRedirect', expect.stringContaining('redirect')],
+      ["keeps the code of axios's timeout with a client", 'axiosTimeout', 'ECONNABORTED'],
       ['does not buffer an upload to another service', 'uploadCopies', 0],
       ['reports a timeout before the headers', 'timeoutBeforeHeaders', 'TimeoutError'],
       ['reports a timeout in the body', 'timeoutInBody', 'TimeoutError'],

@@ -54,11 +54,11 @@ describe.each<[string, (url: string) => KubeClient]>([
   })
 })
 
-it("adds one listener to axios's own, which are one per request", async () => {
+it("adds one listener for all of axios's requests", async () => {
   const listeners = await countListeners(silent, (baseURL, signal) => {
     const axios = create({ baseURL })
     attachFreshRead(axios, new FreshReadSession())
     return Array.from({ length: CALLS }, (_, index) => axios.get(`/api/v1/nodes/n${index}`, { signal }))
   })
-  expect(listeners).toBe(CALLS + 1)
+  expect(listeners).toBe(1)
 })

@@ -52,7 +52,7 @@ describe('an answer that nobody gets lets go of its connection', () => {
   it.each(['stream', 'arraybuffer', 'text'] as const)('with axios, as %s', async (responseType) => {
     answers.push(slowDown, slowDown, event)
     const axios = create({ baseURL: front.url, adapter: 'http', httpAgent: agent, responseType })
-    attachFreshRead(axios, new FreshReadSession({ clock }))
+    attachFreshRead(axios, new FreshReadSession({ clock, timeoutMs: Infinity }))
     const { status, data } = await axios.get<unknown>(PODS)
     expect(status).toBe(200)
     if (data instanceof Readable) data.destroy()
@@ -66,7 +66,7 @@ describe('a refusal that comes as a stream', () => {
     const refuse = (): Response => Response.json(status, { status: 504, headers: { 'retry-after': '1' } })
     answers.push(refuse, refuse)
     const axios = create({ baseURL: front.url, adapter: 'http', httpAgent: agent, validateStatus: () => true })
-    attachFreshRead(axios, new FreshReadSession({ clock, fallback: 'unpin' }))
+    attachFreshRead(axios, new FreshReadSession({ clock, fallback: 'unpin', timeoutMs: Infinity }))
     const response = await axios.get<Readable>(`${PODS}/a?resourceVersion=7`, { responseType: 'stream' })
     expect(answers).toHaveLength(0)
     expect(JSON.parse(Buffer.concat(await response.data.toArray()).toString())).toEqual(status)

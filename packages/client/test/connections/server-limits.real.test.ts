@@ -1,7 +1,6 @@
 // connect() at the limits of a real kube-apiserver, over both protocols. `pnpm suite real-client` runs it.
 import { randomBytes, randomUUID } from 'node:crypto'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { sendRawRequest } from '../../src/api/transport/raw-request.ts'
 import { connect } from '../../src/node/connect.ts'
 import type { ConfigMap } from '../support/kube.ts'
 import { kubeconfigFile } from '../support/kubeconfig-file.ts'
@@ -24,9 +23,9 @@ describe.runIf(server).each(['HTTP/2', 'HTTP/1.1'])('over %s', (protocol) => {
     const env = Array.from({ length: 100 }, () => ({ name: 'A' }))
     const unknown = Object.fromEntries(env.map((_, index) => [`f${index}`, 1]))
     const pod = { ...unknown, metadata: { name: 'a' }, spec: { containers: [{ name: 'c', image: 'i', env }] } }
-    const { status, headers } = await sendRawRequest(clientOf().kube, {
+    const { status, headers } = await clientOf().kube.fetch('/api/v1/namespaces/kube-public/pods?dryRun=All', {
       method: 'POST',
-      target: '/api/v1/namespaces/kube-public/pods?dryRun=All',
+      freshRead: false,
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(pod),
     })

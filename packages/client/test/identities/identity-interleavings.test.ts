@@ -6,7 +6,6 @@ import { expect, it, onTestFinished } from 'vitest'
 import { WebSocketServer } from 'ws'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
 import { authorize } from '../../src/api/access/access-review.ts'
-import { sendRawRequest } from '../../src/api/transport/raw-request.ts'
 import { type Clock, FreshReadSession, KubeClient, type KubeError } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
 import { FakeWebSocket } from '../support/stubs/fake-websocket.ts'
@@ -92,12 +91,13 @@ const OPERATIONS = {
     client.request({ method: 'GET', path: `${MAPS}/a`, query: { resourceVersion: '0' } }, { signal }).then(userOf),
   write: (client, sender, signal) =>
     client.request({ method: 'PUT', path: `${MAPS}/a`, query: { sender }, body: {} }, { signal }).then(userOf),
+  async fetch(client, sender, signal) {
+    const response = await client.fetch(`${MAPS}?sender=${encodeURIComponent(sender)}`, { signal })
+    const body = await response.json()
+    return response.ok ? userOf(body) : Promise.reject(body)
+  },
   async raw(client, sender, signal) {
-    const response = await sendRawRequest(client, {
-      method: 'GET',
-      target: `${MAPS}?sender=${encodeURIComponent(sender)}`,
-      signal,
-    })
+    const response = await client.fetch(`${MAPS}?sender=${encodeURIComponent(sender)}`, { signal, freshRead: false })
     const body = await response.json()
     return response.ok ? userOf(body) : Promise.reject(body)
   },

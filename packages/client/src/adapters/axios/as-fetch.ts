@@ -48,7 +48,7 @@ export function axiosTransport(
   instance: AxiosLike,
   { baseURL, maxResponseBytes: limit }: { readonly baseURL: string; readonly maxResponseBytes: number },
 ): HttpTransport {
-  const sendOnce = async (url: string, request: TransportRequest): Promise<RawResponse> => {
+  const sendOnce = async (url: string, request: TransportRequest, followsNone = false): Promise<RawResponse> => {
     const { method, headers, body, signal, redirect, bypass } = request
     // Remove the base URL before parsing, because it may itself contain a Kubernetes API path.
     const resource = parseRequest(method, url.replace(baseURL, 'http://server'))
@@ -67,9 +67,11 @@ export function axiosTransport(
       ...(isStreamed ? streamConfig(instance) : bufferConfig(instance, limit)),
       ...(transforms.length > 0 && { transformRequest: [transformRequest, transforms].flat() }),
       ...(redirect && isWrite(method) && { fetchOptions: { redirect } }),
+      ...(followsNone && { maxRedirects: 0, fetchOptions: { redirect: 'manual' } }),
       method,
       headers: { ...headers },
-      data: body ?? undefined,
+      // axios would send the whole buffer below a view.
+      data: typeof body === 'object' ? body.slice().buffer : body,
       ...(signal && { signal: own?.signal ?? signal }),
       freshRead: false,
       'axios-retry': { retries: 0 },
@@ -86,7 +88,9 @@ export function axiosTransport(
     return new RawResponse(headOf(response), toBody(await response.data))
   }
   const send = (url: string, request: TransportRequest): Promise<RawResponse> =>
-    followsRedirects(instance) ? sendKeepingMethod(sendOnce, url, request) : sendOnce(url, request)
+    followsRedirects(instance) && !request.redirect
+      ? sendKeepingMethod(sendOnce, url, request)
+      : sendOnce(url, request, request.redirect === 'manual')
   return rawTransport(send, {
     defaultHeader: (name) => defaultHeader(instance, name),
     hasTimeout: () => !!(instance.defaults as Defaults).timeout,

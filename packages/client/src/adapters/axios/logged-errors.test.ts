@@ -44,6 +44,8 @@ describe.each(['http', 'fetch'])("with axios's %s adapter", (adapter) => {
 
   it.each<[string, AxiosRequestConfig]>([
     ['a 403', {}],
+    ["a request with axios's redact", { redact: ['cookie'] }],
+    ["an aborted request with axios's redact", { redact: ['cookie'], signal: AbortSignal.abort() }],
     ['a request that bypasses the session', { freshRead: false }],
   ])('the error of %s prints no credential or body', async (_, config) => {
     server.replies.push(reply(403))
@@ -73,8 +75,19 @@ describe.each(['http', 'fetch'])("with axios's %s adapter", (adapter) => {
   })
 
   it('a request that is already aborted prints no credential or body', async () => {
-    const error = await start().fail({ signal: AbortSignal.abort() })
-    expect(inspect(error, { depth: null }) + JSON.stringify(error)).not.toContain('hunter')
+    expect(logsOf(await start().fail({ signal: AbortSignal.abort() }))).not.toContain('hunter')
+  })
+
+  it('a request whose cancel token has been used prints no credential or body', async () => {
+    const { token, cancel } = axios.CancelToken.source()
+    cancel()
+    expect(logsOf(await start().fail({ cancelToken: token }))).not.toContain('hunter')
+  })
+
+  it('an error with an asynchronous interceptor prints no credential or body', async () => {
+    const { http, fail } = start()
+    http.interceptors.request.use(async (config) => config)
+    expect(logsOf(await fail({ signal: AbortSignal.abort() }))).not.toContain('hunter')
   })
 
   it('a request that is aborted in flight prints no credential or body', async () => {
@@ -95,7 +108,7 @@ describe.each(['http', 'fetch'])("with axios's %s adapter", (adapter) => {
     attachFreshRead(http, instantSession())
     const error: unknown = await http.post(PODS, BODY, { signal: controller.signal }).catch((thrown) => thrown)
     expect(seen).toContain('hunter-body')
-    expect(inspect(error, { depth: null }) + JSON.stringify(error)).not.toContain('hunter')
+    expect(logsOf(error)).not.toContain('hunter')
   })
 
   it("an error's fields stay readable, and its config can be changed and resent", async () => {
@@ -128,4 +141,13 @@ describe.each(['http', 'fetch'])("with axios's %s adapter", (adapter) => {
     for (const send of [http, axios]) await expect(send(summary)).rejects.toThrow('resend the config itself')
     expect(server.requests).toHaveLength(1)
   })
+})
+
+it.each(['axios-1.7', 'axios-1.12'])('with %s, an aborted request prints no credential or body', async (name) => {
+  const library: typeof axios = (await import(name)).default
+  const http = library.create({ baseURL: server.url, headers: { authorization: 'Bearer hunter-token' } })
+  attachFreshRead(http, instantSession())
+  const error = await http.post(PODS, BODY, { signal: AbortSignal.abort() }).catch((thrown) => thrown)
+  expect(library.isCancel(error)).toBe(true)
+  expect(logsOf(error)).not.toContain('hunter')
 })

@@ -30,12 +30,25 @@ function printAs(target: object, value: () => object): void {
 /** Hides the rest of a failed request. Node prints an uncaught error without asking for a summary, but skips getters. */
 export function hideFailedRequest(config: Config, error: unknown): void {
   const summary = summarizeConfig(fieldsOf(config))
+  summarizeInLogs(config)
   // Any of these objects may be frozen.
-  for (const [key, value] of Object.entries(config)) {
-    if (value !== summary[key]) tryRead(() => hideFromLogs(config, key as keyof Config, true))
+  for (const [key, { value, enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(config))) {
+    if (enumerable && value !== undefined && value !== summary[key])
+      tryRead(() => hideFromLogs(config, key as keyof Config, true))
   }
   for (const owner of [error, fieldsOf(error).response]) {
     summarizeRequest(config, owner)
     if (fieldsOf(owner).request) tryRead(() => hideFromLogs(owner as { request: unknown }, 'request'))
   }
+  if (config.redact) summarizeInJson(error)
+}
+
+/** With the option `redact`, an error's `toJSON` reads the config's fields instead of asking for its summary. */
+function summarizeInJson(error: unknown): void {
+  const { toJSON } = fieldsOf(Object.getPrototypeOf(Object(error)))
+  if (typeof toJSON !== 'function') return
+  function value(this: { config?: Config }): object {
+    return { ...(toJSON as () => object).call(this), config: (fieldsOf(this.config).toJSON as () => object)?.() }
+  }
+  Reflect.defineProperty(error as object, 'toJSON', { value, enumerable: false, configurable: true, writable: true })
 }

@@ -48,17 +48,23 @@ export function objectPath(resource: Resource, namespace: string, name: string):
   return `${collectionPath(resource, namespace)}/${pathSegment('name', name)}`
 }
 
+/**
+ * Returns a path, which may have a query, with its leading slash. Without that, it would extend the host name.
+ *
+ * @throws TypeError if a URL parser or a gateway could resolve it to a place outside the client's `baseURL`
+ */
+export function checkedPath(given: string): string {
+  const path = given.startsWith('/') ? given : `/${given}`
+  // URL parsers drop tabs and newlines, and read a backslash as a slash. A gateway may decode a slash before it routes.
+  if (!/[\t\n\r]|^[^?]*([/\\]|%2f|%5c)(\.|%2e){1,2}([/\\?#]|%2f|%5c|[\0- ]*$)/i.test(path)) return path
+  const shown = describeValue(path.split('?', 1)[0])
+  throw new TypeError(`Invalid path ${shown}: it may not contain a "." or ".." segment, a tab or a line break`)
+}
+
 /** The path and query string. Empty parameters are omitted. */
 export function requestTarget({ path: given, query = {} }: KubeRequest): string {
   if (typeof given !== 'string') throw new TypeError(`The request has no path. ${REQUEST_ARGUMENTS}`)
-  // Without a slash, the path would extend the host name.
-  const path = given.startsWith('/') ? given : `/${given}`
-  // URL parsers drop tabs and newlines, and read a backslash as a slash.
-  if (/[\t\n\r]|^[^?]*[/\\](\.|%2e){1,2}([/\\?#]|\s*$)/i.test(path)) {
-    throw new TypeError(
-      `Invalid path ${describeValue(path)}: it may not contain a "." or ".." segment, a tab or a line break`,
-    )
-  }
+  const path = checkedPath(given)
   const search = new URLSearchParams()
   for (const [name, value] of Object.entries(query)) {
     if (value !== undefined && value !== '') search.append(name, String(value))

@@ -49,6 +49,14 @@ export async function bufferReply(reply: Reply): Promise<object | string | undef
   return reply.buffered.json ?? (isOk(reply) ? undefined : reply.buffered.text)
 }
 
+/** Buffers a list that only the caller parses. */
+export async function bufferBytes(reply: Reply): Promise<Uint8Array> {
+  refuseDeclaredSize(reply, reply.response.body as ByteStream)
+  const bytes = await readBytes(reply)
+  reply.buffered = { bytes, text: '', json: undefined }
+  return bytes
+}
+
 /** Copies the parsed body for one caller of a shared read, so that its changes do not affect the other callers. */
 export function copyReply(reply: Reply): Reply {
   const { buffered } = reply

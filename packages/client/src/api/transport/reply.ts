@@ -1,5 +1,6 @@
 // The body of a response for a KubeClient's caller, as a stream of bytes, events or lines.
-import { NULL_BODY_STATUSES, responseForCaller } from '../../adapters/fetch/response.ts'
+import { NULL_BODY_STATUSES, createResponse, responseForCaller, withBody } from '../../adapters/fetch/response.ts'
+import { RawResponse } from '../../adapters/http-transport.ts'
 import { isNodeStream, observeReader } from '../../adapters/streams.ts'
 import { isWebStream } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
@@ -12,6 +13,7 @@ import {
   textOf,
 } from '../../protocol/json-lines.ts'
 import { type Listener, isWatchListener } from '../../session/observe-stream.ts'
+import { inheritHistory } from '../../session/write-outcome.ts'
 import { bindNodeStream, bindReader } from './bound-body.ts'
 import type { BoundCall } from './lifetime.ts'
 import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, withProgress } from './reply-content.ts'
@@ -50,6 +52,27 @@ export function streamOf(reply: Reply, call: BoundCall): ByteStream {
   const stream = body ?? new Blob([]).stream()
   origins.set(stream, reply)
   return stream
+}
+
+/** Returns the response for the caller of `KubeClient.fetch`. The call is released when its body ends. */
+export function fetchResultOf(reply: Reply, call: BoundCall, origin: Pick<Response, 'url' | 'redirected'>): Response {
+  const { response, buffered, listener } = reply
+  const bytes = buffered?.bytes
+  if (bytes) {
+    listener?.transform(bytes)
+    listener?.flush()
+    call.release()
+  }
+  const body = bytes ?? (streamOf(reply, call) as ReadableStream<Uint8Array>)
+  const result =
+    response instanceof RawResponse
+      ? createResponse(body, response.head)
+      : withBody(response, NULL_BODY_STATUSES.includes(response.status) ? null : body)
+  inheritHistory(result, reply)
+  return Object.defineProperties(result, {
+    url: { value: origin.url, configurable: true },
+    redirected: { value: origin.redirected, configurable: true },
+  })
 }
 
 /** Yields a watch's events in batches. Each event is parsed once, and shared by the session and the caller. */

@@ -31,9 +31,12 @@ describe('user text', () => {
     },
   )
 
-  it.each(['/a/..', '/a/%2E./b', '/a\\..', '/a/.\t.', '../a', '/a/.?b'])('rejects the raw path %j', async (path) => {
-    await expect(setUp(ok).kube.request({ method: 'DELETE', path })).rejects.toThrow('Invalid path')
-  })
+  it.each(['/a/..', '/a/%2E./b', '/a\\..', '/a/.\t.', '../a', '/a/.?b', '/..%2Fb', '/a%2f..%5Cb'])(
+    'rejects the raw path %j',
+    async (path) => {
+      await expect(setUp(ok).kube.request({ method: 'DELETE', path })).rejects.toThrow('Invalid path')
+    },
+  )
 
   it('keeps a raw path on the server', async () => {
     const { kube, requests } = setUp(ok)

@@ -1,3 +1,4 @@
+import { toFetchResponse } from '../../adapters/http-transport.ts'
 import type { KubeClient } from '../../api/kube-client.ts'
 import { sendRawRequest } from '../../api/transport/raw-request.ts'
 import { transportOf } from '../../api/transport/transport.ts'
@@ -30,16 +31,19 @@ export async function forward(
   target: string,
   body: Uint8Array<ArrayBuffer> | undefined,
 ): Promise<Response> {
-  const { session } = transportOf(client)
+  const transport = transportOf(client)
+  const { session } = transport
   const fail = (cause: string): Refusal => {
     if (!signal.aborted)
       logWarning(session, 'proxy', `createKubeProxy: ${method} ${target.split('?')[0]} failed: ${cause}`)
     return new Refusal(502, "The proxy got no usable response from the API server; see your server's log")
   }
-  const request = { method, target, headers: pick(headers, REQUEST_HEADERS), body, signal }
-  const response = await sendRawRequest(client, request).catch((error: unknown) => {
-    throw fail(messageOf(error))
-  })
+  const request = { method, target, headers: pick(headers, REQUEST_HEADERS), body, signal, redirect: 'manual' } as const
+  const response = await sendRawRequest(transport, request)
+    .then(toFetchResponse)
+    .catch((error: unknown) => {
+      throw fail(messageOf(error))
+    })
   const { status } = response
   if (status < 200 || (status >= 300 && status < 400) || status > 599) {
     response.body?.cancel().catch(() => {})

@@ -49,6 +49,10 @@ export class HeaderSource {
     this.#refreshTransport = refreshTransport
   }
 
+  get isStatic(): boolean {
+    return typeof this.#source !== 'function'
+  }
+
   /** The static headers, or those that the provider returned last. */
   get current(): Record<string, string> {
     return typeof this.#source === 'function' ? this.#latest : this.#normalize(this.#source)
