@@ -42,7 +42,7 @@ export class RawResponse {
   readonly status: number
   readonly ok: boolean
   readonly headers: HeaderLookup
-  /** The decompressed body. */
+  /** The decompressed body. Its source never reuses a chunk's buffer. */
   readonly body: Uint8Array<ArrayBuffer> | ChunkSource
   readonly head: ResponseHead
 
@@ -68,7 +68,7 @@ export class RawResponse {
       status,
       statusText,
       headers,
-      text: async () => ('getReader' in body ? textOf(body as ByteStream) : textOfBytes(body)),
+      text: async () => ('getReader' in body ? textOf(body as ByteStream, undefined, true) : textOfBytes(body)),
     }
   }
 }

@@ -1,6 +1,6 @@
 import { ownError } from '../lib/caller-stack.ts'
 import { textOfBytes } from '../lib/platform.ts'
-import { MAX_BODY_SIZE, bytesOf } from './body.ts'
+import { MAX_BODY_SIZE, collectChunks, joinChunks } from './body.ts'
 import { parseJson } from './json.ts'
 
 /** A streamed body: a web stream, or a Node stream. */
@@ -142,8 +142,8 @@ function parseLine(line: string): unknown {
 }
 
 /** The whole stream as text. Throws a RangeError beyond the limit, in bytes. */
-export async function textOf(stream: ByteStream, limit: number = MAX_BODY_SIZE): Promise<string> {
+export async function textOf(stream: ByteStream, limit: number = MAX_BODY_SIZE, ownsChunks = false): Promise<string> {
   // Bytes lie outside the JavaScript heap, so an oversized body cannot exhaust it. Decode them in one step, because V8
   // copies a concatenated string again before parsing it.
-  return textOfBytes(await bytesOf(chunksOf(stream), new Map(), limit))
+  return textOfBytes(joinChunks(await collectChunks(chunksOf(stream), new Map(), limit, ownsChunks)))
 }

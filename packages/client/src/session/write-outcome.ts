@@ -59,7 +59,7 @@ export async function asSeveralWrites<T>(writes: Promise<T>): Promise<T> {
  * could be wrong for that request.
  */
 export function mayHaveBeenApplied(error: unknown): boolean {
-  // fetch wraps the error of an undici interceptor.
+  // fetch wraps the error of an undici interceptor, and ky wraps that of fetch.
   const { name, cause } = fieldsOf(error)
-  return doubtOf(error) ?? (name === 'TypeError' ? doubtOf(cause) : undefined) ?? true
+  return doubtOf(error) ?? (name === 'TypeError' || name === 'NetworkError' ? doubtOf(cause) : undefined) ?? true
 }

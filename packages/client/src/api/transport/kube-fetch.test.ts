@@ -1,5 +1,5 @@
 import { text } from 'node:stream/consumers'
-import ky from 'ky'
+import ky, { isNetworkError } from 'ky'
 import { describe, expect, it } from 'vitest'
 import { TOKEN, connected } from '../../../test/support/connected.ts'
 import { POD, PODS, POD_LIST, gzipped, reply, throttled } from '../../../test/support/stubs/recording-server.ts'
@@ -216,6 +216,16 @@ describe('kube.fetch', () => {
     expect(mayHaveBeenApplied(response)).toBe(false)
   })
 
+  it('gives each caller of a shared list its own bytes', async () => {
+    const { kube, replies, requests } = await connected()
+    const list = { ...POD_LIST, items: Array.from({ length: 3000 }, () => POD) }
+    replies.push(reply(200, list))
+    const [first, second] = await Promise.all([1, 2].map(() => kube.fetch(`${PODS}?resourceVersion=0`)))
+    for await (const chunk of first!.body!) chunk.fill(0)
+    expect(await second!.json()).toEqual(list)
+    expect(requests).toHaveLength(1)
+  })
+
   it('does not share a read between users', async () => {
     const { kube } = stubClient((_url, request) => Response.json({ user: request.headers.get('authorization') }))
     const read = async (token: string) => (await kube.with({ token }).fetch(`${PODS}?resourceVersion=0`)).json()
@@ -244,6 +254,17 @@ describe('ky with kube.fetch', () => {
     await Promise.all([api.post(PODS, { body: slow }), api.delete(`${PODS}/a`)])
     await Promise.all([api.post(PODS, { json: POD }), api.delete(`${PODS}/a`)])
     expect(requests.map(({ method }) => method)).toEqual(['POST', 'DELETE', 'POST', 'DELETE'])
+  })
+
+  it("reports a refused connection as ky's network error", async () => {
+    const { kube, close } = await connected()
+    close()
+    const error = await kyOf(kube)
+      .post(PODS, { json: POD })
+      .catch((thrown) => thrown)
+    expect(isNetworkError(error)).toBe(true)
+    expect(error.cause.cause).toMatchObject({ code: 'ECONNREFUSED', message: expect.stringContaining('check that') })
+    expect(mayHaveBeenApplied(error)).toBe(false)
   })
 
   it("keeps a write in doubt after ky's own retry", async () => {

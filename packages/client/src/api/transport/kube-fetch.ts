@@ -2,12 +2,14 @@
 import { connections } from '../../adapters/connection.ts'
 import type { Fetch } from '../../adapters/fetch/fetch.ts'
 import type { HttpTransport } from '../../adapters/http-transport.ts'
-import { withCallerStack } from '../../lib/caller-stack.ts'
+import { isNetworkFailure } from '../../adapters/network-error.ts'
+import { ownError, withCallerStack } from '../../lib/caller-stack.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import { resolveUrl } from '../../protocol/request-path.ts'
 import type { RequestOptions } from '../../session/options.ts'
 import { checkRequestOptions } from '../../session/settings.ts'
-import { rememberDoubt } from '../../session/write-outcome.ts'
+import { inheritHistory, rememberDoubt } from '../../session/write-outcome.ts'
 import { createConnection } from './connection.ts'
 import { withDefaultTimeout } from './default-timeout.ts'
 import { ObjectPlace, exchange } from './exchange.ts'
@@ -43,11 +45,19 @@ export function createFetch(client: KubeSender): Fetch {
     try {
       return await respond(transport, request, options, freshRead === false)
     } catch (error) {
-      throw withCallerStack(error, request.signal)
+      throw withCallerStack(asFetchError(error), request.signal)
     }
   }
   connections.set(fetch, createConnection(client))
   return fetch
+}
+
+/** ky and p-retry recognize a failed connection only by the message of Node's fetch, which gives no `code`. */
+function asFetchError(error: unknown): unknown {
+  if (!isNetworkFailure(error) || !fieldsOf(error).code) return error
+  const failure = ownError(new TypeError('fetch failed', { cause: error }))
+  inheritHistory(failure, error)
+  return failure
 }
 
 async function respond(

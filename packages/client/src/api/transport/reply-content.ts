@@ -5,7 +5,7 @@ import { RawResponse, type TransportResponse } from '../../adapters/http-transpo
 import { isStream } from '../../adapters/streams.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { isBytes, textOfBytes } from '../../lib/platform.ts'
-import { bodyTooLarge, bytesOf, declaredSizeOf } from '../../protocol/body.ts'
+import { bodyTooLarge, bytesOf, collectChunks, declaredSizeOf } from '../../protocol/body.ts'
 import { headerValue } from '../../protocol/headers.ts'
 import { type ByteStream, chunksOf, discard, textOf } from '../../protocol/json-lines.ts'
 import { copyJson, parseJson } from '../../protocol/json.ts'
@@ -33,6 +33,8 @@ export interface Reply extends Reading {
   readonly response: TransportResponse
   /** The body, if the session has buffered it. For `stream()` and error responses, the raw bytes are kept too. */
   buffered?: Content & { readonly bytes?: Uint8Array<ArrayBuffer> }
+  /** The body of a list of `KubeClient.fetch`. Only one caller may receive these chunks. */
+  chunks?: Uint8Array<ArrayBuffer>[]
   /** Passes the body of a list or a watch to the session, which needs to observe it. */
   readonly listener?: Listener
 }
@@ -50,16 +52,17 @@ export async function bufferReply(reply: Reply): Promise<object | string | undef
 }
 
 /** Buffers a list that only the caller parses. */
-export async function bufferBytes(reply: Reply): Promise<Uint8Array> {
-  refuseDeclaredSize(reply, reply.response.body as ByteStream)
-  const bytes = await readBytes(reply)
-  reply.buffered = { bytes, text: '', json: undefined }
-  return bytes
+export async function bufferList(reply: Reply): Promise<unknown> {
+  const { body, headers } = reply.response
+  if (!isStream(body)) return bufferReply(reply)
+  refuseDeclaredSize(reply, body as ByteStream)
+  return (reply.chunks = await collectChunks(chunksOf(body as ByteStream), headers, reply.maxBytes))
 }
 
 /** Copies the parsed body for one caller of a shared read, so that its changes do not affect the other callers. */
 export function copyReply(reply: Reply): Reply {
-  const { buffered } = reply
+  const { buffered, chunks } = reply
+  if (chunks) return { ...reply, chunks: chunks.map((chunk) => chunk.slice()) }
   return buffered ? { ...reply, buffered: { ...buffered, json: copyJson(buffered.json) } } : reply
 }
 
@@ -125,7 +128,7 @@ async function readContent(reply: Reply): Promise<NonNullable<Reply['buffered']>
   const { body } = response
   const content = parseContent(
     isStream(body)
-      ? await textOf(withProgress(body as ByteStream, onProgress), maxBytes)
+      ? await textOf(withProgress(body as ByteStream, onProgress), maxBytes, response instanceof RawResponse)
       : textOfBytes(await readBytes(reply)),
   )
   if (!isTruncated(reply, content)) return content

@@ -1,5 +1,11 @@
 // The body of a response for a KubeClient's caller, as a stream of bytes, events or lines.
-import { NULL_BODY_STATUSES, createResponse, responseForCaller, withBody } from '../../adapters/fetch/response.ts'
+import {
+  NULL_BODY_STATUSES,
+  createResponse,
+  responseForCaller,
+  streamOfChunks,
+  withBody,
+} from '../../adapters/fetch/response.ts'
 import { RawResponse } from '../../adapters/http-transport.ts'
 import { isNodeStream, observeReader } from '../../adapters/streams.ts'
 import { isWebStream } from '../../lib/platform.ts'
@@ -56,14 +62,14 @@ export function streamOf(reply: Reply, call: BoundCall): ByteStream {
 
 /** Returns the response for the caller of `KubeClient.fetch`. The call is released when its body ends. */
 export function fetchResultOf(reply: Reply, call: BoundCall, origin: Pick<Response, 'url' | 'redirected'>): Response {
-  const { response, buffered, listener } = reply
+  const { response, buffered, chunks, listener } = reply
   const bytes = buffered?.bytes
-  if (bytes) {
-    listener?.transform(bytes)
+  if (bytes ?? chunks) {
+    for (const chunk of chunks ?? [bytes!]) listener?.transform(chunk)
     listener?.flush()
     call.release()
   }
-  const body = bytes ?? (streamOf(reply, call) as ReadableStream<Uint8Array>)
+  const body = chunks ? streamOfChunks(chunks) : (bytes ?? (streamOf(reply, call) as ReadableStream<Uint8Array>))
   const result =
     response instanceof RawResponse
       ? createResponse(body, response.head)
