@@ -14,6 +14,8 @@ import { connect } from '../../src/node.ts'
 const MAPS = '/api/v1/namespaces/default/configmaps'
 const TUNING = { tuning: { blockTimeout: 20 } }
 
+const test = withFixture.extend({ kubeOptions: TUNING })
+
 type Send = (method: string, path: string, json?: object) => Promise<unknown>
 
 const LIBRARIES: Record<string, (kube: KubeClient) => Send> = {
@@ -66,7 +68,7 @@ describe.each(Object.entries(LIBRARIES))('%s reads its write from a lagging cach
     expect(await listAfterWrite(server, connect({ server: 'https://cluster.test', token: 't' }))).toMatchObject(FRESH)
   })
 
-  withFixture.extend({ kubeOptions: TUNING })('with the fixture', async ({ kube }) => {
+  test('with the fixture', async ({ kube }) => {
     expect(await listAfterWrite(kube, connect())).toMatchObject(FRESH)
   })
 })
