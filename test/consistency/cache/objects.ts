@@ -28,6 +28,7 @@ const OBJECT_KEYS = [
 
 export interface Subject extends KubeObject {
   spec?: object
+  data?: object
   status?: { phase?: string }
 }
 

@@ -1,3 +1,4 @@
+/* oxlint-disable vitest/no-standalone-expect -- the linter does not recognize the fixture's `test` */
 // An application's own fetch, axios and ky use a client, with each host of the mock server.
 import { type KubeServer, createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'

@@ -3,6 +3,7 @@ import { Controller, type KubeCache, type KubeClient, generationChanged, labelsC
 import { type OperatorOptions, runOperator } from '@freshread/client/node'
 import type { Node, Pod } from '@freshread/client/types'
 import { expectTypeOf, test, vi } from 'vitest'
+import type { Stored } from '../../src/index.ts'
 
 declare const kube: KubeClient
 declare const cache: KubeCache
@@ -12,7 +13,7 @@ test('a predicate for any object keeps the type of the source', () => {
   new Controller({
     for: cache.of(kube.resource('v1', 'pods')),
     predicate: generationChanged,
-    reconcile: async (pod) => void expectTypeOf(pod).toEqualTypeOf<Pod>(),
+    reconcile: async (pod) => void expectTypeOf(pod).toEqualTypeOf<Stored<Pod>>(),
   })
     .watches(nodes, (node) => node.spec?.podCIDRs ?? [], { predicate: labelsChanged })
     .owns(nodes, { predicate: (node) => expectTypeOf(node).toEqualTypeOf<Node | undefined>() })

@@ -1,6 +1,7 @@
 import { toStandardJsonSchema } from '@valibot/to-json-schema'
 import * as v from 'valibot'
 import { expectTypeOf, test } from 'vitest'
+import type { Stored } from '../../src/index.ts'
 import { z } from 'zod'
 import {
   type DefinedResource,
@@ -46,7 +47,7 @@ const Task = defineResource({
 
 test('a read has the fields that have defaults', async () => {
   const task = await Single.client(kube).get('a')
-  expectTypeOf(task).toEqualTypeOf<ObjectOf<typeof Single>>()
+  expectTypeOf(task).toEqualTypeOf<Stored<ObjectOf<typeof Single>>>()
   expectTypeOf(task.spec.retries).toEqualTypeOf<number>()
   expectTypeOf(task.spec.limits).toEqualTypeOf<{ seconds: number }>()
   expectTypeOf(task.spec.note).toEqualTypeOf<string | null | undefined>()
@@ -81,7 +82,7 @@ test('the standard conditions work with the condition helpers', async () => {
 })
 
 test('the version selects the object type', async () => {
-  expectTypeOf(await Task.client(kube).get('a')).toEqualTypeOf<ObjectOf<typeof Task, 'v1'>>()
+  expectTypeOf(await Task.client(kube).get('a')).toEqualTypeOf<Stored<ObjectOf<typeof Task, 'v1'>>>()
   expectTypeOf<ObjectOf<typeof Task>>().toEqualTypeOf<ObjectOf<typeof Task, 'v1'>>()
   expectTypeOf((await Task.client(kube, { version: 'v2' }).get('a')).spec).toEqualTypeOf<{ cron: string[] }>()
   // @ts-expect-error There is no such version.
@@ -167,7 +168,7 @@ test('only a resource with conversion functions has a conversion webhook', () =>
 test('any resource is a DefinedResource, and applying its CRD returns a CRD', async () => {
   const resources: DefinedResource[] = [Single, Task]
   expectTypeOf(await kube.apply(resources[0]!.crd, { fieldManager: 'test' })).toEqualTypeOf<
-    CustomResourceDefinition[]
+    Stored<CustomResourceDefinition>[]
   >()
 })
 

@@ -2,6 +2,7 @@
 import type { GetOptions, KubeClient, ResourceClient, Scale, Status } from '@freshread/client'
 import type { Pod } from '@freshread/client/types'
 import { expectTypeOf } from 'vitest'
+import type { Stored } from '../../src/index.ts'
 
 declare const kube: KubeClient
 declare const pods: ResourceClient<Pod>
@@ -9,19 +10,19 @@ declare const flag: boolean
 declare const plain: GetOptions
 declare const optional: { ignoreNotFound?: boolean }
 
-expectTypeOf(pods.get('a')).toEqualTypeOf<Promise<Pod>>()
-expectTypeOf(pods.get('a', plain)).toEqualTypeOf<Promise<Pod>>()
-expectTypeOf(pods.get('a', { ignoreNotFound: false })).toEqualTypeOf<Promise<Pod>>()
-expectTypeOf(pods.get('a', { ignoreNotFound: true })).toEqualTypeOf<Promise<Pod | undefined>>()
-expectTypeOf(pods.get('a', { ignoreNotFound: flag })).toEqualTypeOf<Promise<Pod | undefined>>()
-expectTypeOf(pods.get('a', optional)).toEqualTypeOf<Promise<Pod | undefined>>()
-expectTypeOf<ReturnType<typeof pods.get>>().toEqualTypeOf<Promise<Pod>>()
+expectTypeOf(pods.get('a')).toEqualTypeOf<Promise<Stored<Pod>>>()
+expectTypeOf(pods.get('a', plain)).toEqualTypeOf<Promise<Stored<Pod>>>()
+expectTypeOf(pods.get('a', { ignoreNotFound: false })).toEqualTypeOf<Promise<Stored<Pod>>>()
+expectTypeOf(pods.get('a', { ignoreNotFound: true })).toEqualTypeOf<Promise<Stored<Pod> | undefined>>()
+expectTypeOf(pods.get('a', { ignoreNotFound: flag })).toEqualTypeOf<Promise<Stored<Pod> | undefined>>()
+expectTypeOf(pods.get('a', optional)).toEqualTypeOf<Promise<Stored<Pod> | undefined>>()
+expectTypeOf<ReturnType<typeof pods.get>>().toEqualTypeOf<Promise<Stored<Pod>>>()
 
 expectTypeOf(pods.delete('a')).toEqualTypeOf<Promise<Pod | Status>>()
 expectTypeOf(pods.delete('a', { ignoreNotFound: true })).toEqualTypeOf<Promise<Pod | Status | undefined>>()
 
 const { scale } = kube.resource('apps/v1', 'deployments')
-expectTypeOf(scale.get('a', { ignoreNotFound: true })).toEqualTypeOf<Promise<Scale | undefined>>()
+expectTypeOf(scale.get('a', { ignoreNotFound: true })).toEqualTypeOf<Promise<Stored<Scale> | undefined>>()
 
 // A union of clients stays callable.
 for (const resource of [kube.resource('v1', 'nodes'), kube.resource('v1', 'secrets')]) {

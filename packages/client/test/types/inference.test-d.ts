@@ -27,6 +27,7 @@ import type * as k8s from '@kubernetes/client-node'
 import type { QueryClient } from '@tanstack/query-core'
 import type * as k8s1 from 'client-node-1'
 import { expectTypeOf, test } from 'vitest'
+import type { Stored } from '../../src/index.ts'
 
 interface Gizmo extends KubeObject {
   spec: { size: number }
@@ -49,24 +50,25 @@ const pods = kube.resource('v1', 'pods')
 const deployments = await kube.kind('apps/v1', 'Deployment')
 
 test('every method returns the inferred type', async () => {
-  expectTypeOf(await deployments.get('a')).toEqualTypeOf<Deployment>()
-  expectTypeOf(await pods.in('b').status.get('a')).toEqualTypeOf<Pod>()
-  expectTypeOf((await pods.list().all()).items).toEqualTypeOf<Pod[]>()
-  expectTypeOf(await pods.patch('a', {})).toEqualTypeOf<Pod>()
+  expectTypeOf(await deployments.get('a')).toEqualTypeOf<Stored<Deployment>>()
+  expectTypeOf(await pods.in('b').status.get('a')).toEqualTypeOf<Stored<Pod>>()
+  expectTypeOf((await pods.list().all()).items).toEqualTypeOf<Stored<Pod>[]>()
+  expectTypeOf(await pods.patch('a', {})).toEqualTypeOf<Stored<Pod>>()
   await pods.createOrUpdate({}, (pod) => void expectTypeOf(pod).toEqualTypeOf<Pod>())
-  for await (const event of pods.watch()) if (event.type === 'ADDED') expectTypeOf(event.object).toEqualTypeOf<Pod>()
+  for await (const event of pods.watch())
+    if (event.type === 'ADDED') expectTypeOf(event.object).toEqualTypeOf<Stored<Pod>>()
 })
 
 test('the group selects between kinds of one name', async () => {
-  expectTypeOf(await kube.resource('v1', 'events').get('a')).toEqualTypeOf<Event>()
-  expectTypeOf(await kube.resource('events.k8s.io/v1', 'events').get('a')).toEqualTypeOf<EventsV1Event>()
+  expectTypeOf(await kube.resource('v1', 'events').get('a')).toEqualTypeOf<Stored<Event>>()
+  expectTypeOf(await kube.resource('events.k8s.io/v1', 'events').get('a')).toEqualTypeOf<Stored<EventsV1Event>>()
 })
 
 test('unknown and computed names fall back to KubeObject', async () => {
-  expectTypeOf(await kube.resource('other.test/v1', 'pods').get('a')).toEqualTypeOf<KubeObject>()
-  expectTypeOf(await kube.resource('v1', text).get('a')).toEqualTypeOf<KubeObject>()
-  expectTypeOf(await kube.apply(text, { fieldManager: 'test' })).toEqualTypeOf<KubeObject[]>()
-  expectTypeOf(await kube.apply(JSON.parse(text), { fieldManager: 'test' })).toEqualTypeOf<KubeObject[]>()
+  expectTypeOf(await kube.resource('other.test/v1', 'pods').get('a')).toEqualTypeOf<Stored<KubeObject>>()
+  expectTypeOf(await kube.resource('v1', text).get('a')).toEqualTypeOf<Stored<KubeObject>>()
+  expectTypeOf(await kube.apply(text, { fieldManager: 'test' })).toEqualTypeOf<Stored<KubeObject>[]>()
+  expectTypeOf(await kube.apply(JSON.parse(text), { fieldManager: 'test' })).toEqualTypeOf<Stored<KubeObject>[]>()
 })
 
 test('a type argument overrides inference', async () => {
@@ -77,9 +79,9 @@ test('a type argument overrides inference', async () => {
 test("writes accept client-node's models, and objects of an unknown kind", async () => {
   const client = kube.resource('v1', 'pods')
   for (const object of [{} as k8s.V1Pod, {} as KubeObject]) {
-    expectTypeOf(await client.create(object)).toEqualTypeOf<Pod>()
-    expectTypeOf(await client.update(object)).toEqualTypeOf<Pod>()
-    expectTypeOf(await client.apply(object, { fieldManager: 'test' })).toEqualTypeOf<Pod>()
+    expectTypeOf(await client.create(object)).toEqualTypeOf<Stored<Pod>>()
+    expectTypeOf(await client.update(object)).toEqualTypeOf<Stored<Pod>>()
+    expectTypeOf(await client.apply(object, { fieldManager: 'test' })).toEqualTypeOf<Stored<Pod>>()
   }
 })
 
@@ -87,7 +89,7 @@ test('a manifest with a controller reference keeps its kind', async () => {
   const owned = await kube.apply([setControllerReference({} as Deployment, { apiVersion: 'v1', kind: 'Pod' })], {
     fieldManager: 'test',
   })
-  expectTypeOf(owned).toEqualTypeOf<Pod[]>()
+  expectTypeOf(owned).toEqualTypeOf<Stored<Pod>[]>()
 })
 
 test('apply infers from apiVersion and kind', async () => {
@@ -98,7 +100,7 @@ test('apply infers from apiVersion and kind', async () => {
     ],
     { fieldManager: 'test' },
   )
-  expectTypeOf(applied).toEqualTypeOf<(ConfigMap | Secret)[]>()
+  expectTypeOf(applied).toEqualTypeOf<Stored<ConfigMap | Secret>[]>()
 })
 
 test('informers, controllers, waits and queries keep the type', async () => {
@@ -107,10 +109,10 @@ test('informers, controllers, waits and queries keep the type', async () => {
   expectTypeOf(new Informer(await kube.kind('v1', 'Pod'))).toEqualTypeOf<Informer<Pod>>()
   expectTypeOf(new Controller({ for: informer, async reconcile() {} })).toEqualTypeOf<Controller<Pod>>()
   await waitFor(kube.resource('v1', 'pods'), 'a', (pod) => pod?.status?.phase === 'Running')
-  expectTypeOf(await waitForCondition(pods, 'a', 'Ready')).toEqualTypeOf<Pod>()
-  expectTypeOf(await waitForRollout(deployments, 'a')).toEqualTypeOf<Deployment>()
-  expectTypeOf(await queryClient.fetchQuery(objectQuery(kube.resource('v1', 'pods'), 'a'))).toEqualTypeOf<Pod>()
-  expectTypeOf(queryClient.getQueryData(listQuery(pods).queryKey)?.items).toEqualTypeOf<Pod[] | undefined>()
+  expectTypeOf(await waitForCondition(pods, 'a', 'Ready')).toEqualTypeOf<Stored<Pod>>()
+  expectTypeOf(await waitForRollout(deployments, 'a')).toEqualTypeOf<Stored<Deployment>>()
+  expectTypeOf(await queryClient.fetchQuery(objectQuery(kube.resource('v1', 'pods'), 'a'))).toEqualTypeOf<Stored<Pod>>()
+  expectTypeOf(queryClient.getQueryData(listQuery(pods).queryKey)?.items).toEqualTypeOf<Stored<Pod>[] | undefined>()
 })
 
 test('writes check object literals', async () => {
@@ -149,12 +151,12 @@ test('Wire converts the models of client-node', async () => {
 })
 
 test('registered types are inferred, and override built-in ones', async () => {
-  expectTypeOf(await (await kube.kind('types.test/v1', 'Gizmo')).get('a')).toEqualTypeOf<Gizmo>()
-  expectTypeOf(await kube.resource('types.test/v1', 'gizmos').get('a')).toEqualTypeOf<Gizmo>()
+  expectTypeOf(await (await kube.kind('types.test/v1', 'Gizmo')).get('a')).toEqualTypeOf<Stored<Gizmo>>()
+  expectTypeOf(await kube.resource('types.test/v1', 'gizmos').get('a')).toEqualTypeOf<Stored<Gizmo>>()
   expectTypeOf(
     await kube.apply({ apiVersion: 'types.test/v1', kind: 'Gizmo' }, { fieldManager: 'test' }),
-  ).toEqualTypeOf<Gizmo[]>()
-  expectTypeOf(await kube.resource('v1', 'componentstatuses').get('a')).toEqualTypeOf<Gizmo>()
+  ).toEqualTypeOf<Stored<Gizmo>[]>()
+  expectTypeOf(await kube.resource('v1', 'componentstatuses').get('a')).toEqualTypeOf<Stored<Gizmo>>()
 })
 
 test("a resource's apply needs a fieldManager", async () => {

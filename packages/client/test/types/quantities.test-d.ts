@@ -11,6 +11,7 @@ import {
 } from '@freshread/client'
 import type { Deployment, Job, NodeMetrics, ObjectMeta, Pod, PodMetrics } from '@freshread/client/types'
 import { expectTypeOf, test } from 'vitest'
+import type { Stored } from '../../src/index.ts'
 
 /** As `freshread types` prints a part of a CRD that embeds a Job. There, a quantity is an int-or-string. */
 interface Backup {
@@ -96,7 +97,7 @@ test('other fields are still checked', async () => {
 
 test('reads return strings', async () => {
   const pod = await pods.create({ spec: { containers } })
-  expectTypeOf(pod).toEqualTypeOf<Pod>()
+  expectTypeOf(pod).toEqualTypeOf<Stored<Pod>>()
   expectTypeOf(pod.spec?.containers[0]?.resources?.limits).toEqualTypeOf<Record<string, string> | undefined>()
 })
 
@@ -107,27 +108,27 @@ test('a client still fits the types that earlier programs gave it', () => {
   return [annotated, inferred]
 })
 
-test('a fake of a client with a type argument can return its argument', () => {
+test('a fake of a client with a type argument returns a stored object', () => {
   const fake: Pick<ResourceClient<Pod>, 'create' | 'update'> = {
-    create: async (pod) => pod,
-    update: async (pod) => pod,
+    create: async (pod) => ({ ...pod, metadata: { name: 'a' } }),
+    update: async (pod) => pod as Stored<Pod>,
   }
   return fake
 })
 
 test('a generic subclass can override the writes', () =>
   class<T extends KubeObject> extends ResourceClient<T> {
-    override create(object: T): Promise<T> {
+    override create(object: T): Promise<Stored<T>> {
       return super.create(object)
     }
-    override apply(...args: Parameters<ResourceClient<T>['apply']>): Promise<T> {
+    override apply(...args: Parameters<ResourceClient<T>['apply']>): Promise<Stored<T>> {
       return super.apply(...args)
     }
-    override createOrUpdate(object: T, mutate: (object: T) => T | void | Promise<T | void>): Promise<T> {
+    override createOrUpdate(object: T, mutate: (object: T) => T | void | Promise<T | void>): Promise<Stored<T>> {
       return super.createOrUpdate(object, mutate)
     }
     fake(): Pick<ResourceClient<T>, 'create'> {
-      return { create: async (object) => object }
+      return { create: async (object) => object as Stored<T> }
     }
     applyPart(part: DeepPartial<T> & KubeObject): Promise<T> {
       return super.apply(part, { fieldManager: 'test' })
@@ -136,10 +137,12 @@ test('a generic subclass can override the writes', () =>
 
 test('metrics are inferred', async () => {
   const nodeMetrics = await kube.resource('metrics.k8s.io/v1beta1', 'nodes').get('a')
-  expectTypeOf(nodeMetrics).toEqualTypeOf<NodeMetrics>()
+  expectTypeOf(nodeMetrics).toEqualTypeOf<Stored<NodeMetrics>>()
   expectTypeOf(parseQuantity(nodeMetrics.usage!.cpu)).toEqualTypeOf<number>()
-  expectTypeOf(await kube.resource('metrics.k8s.io/v1', 'pods').get('a')).toEqualTypeOf<PodMetrics>()
-  expectTypeOf(await (await kube.kind('metrics.k8s.io/v1beta1', 'PodMetrics')).get('a')).toEqualTypeOf<PodMetrics>()
+  expectTypeOf(await kube.resource('metrics.k8s.io/v1', 'pods').get('a')).toEqualTypeOf<Stored<PodMetrics>>()
+  expectTypeOf(await (await kube.kind('metrics.k8s.io/v1beta1', 'PodMetrics')).get('a')).toEqualTypeOf<
+    Stored<PodMetrics>
+  >()
 })
 
 test('metrics can still be given a type of your own', async () => {
@@ -151,6 +154,6 @@ test('metrics can still be given a type of your own', async () => {
 })
 
 test('restartRollout keeps the type, and accepts a union of kinds', async () => {
-  expectTypeOf(await restartRollout(deployments, 'a')).toEqualTypeOf<Deployment>()
+  expectTypeOf(await restartRollout(deployments, 'a')).toEqualTypeOf<Stored<Deployment>>()
   for (const client of [deployments, kube.resource('apps/v1', 'daemonsets')]) await restartRollout(client, 'a')
 })

@@ -34,6 +34,29 @@ describe('after a client-side kubectl apply', () => {
     expect(await members('configmaps')).toEqual(['a', 'old'])
   })
 
+  it('a forced apply that changes every shared value finds the leftover', async () => {
+    const { kube, run, failure, kubectlApply } = setUp()
+    await kubectlApply(configMap('a', {}, { mode: 'old', debug: 'true' }))
+    const apply = (more = {}) => kube.apply(configMap('a', {}, { mode: 'new' }), { ...options, force: true, ...more })
+    expect((await failure(apply())).message).toContain('data.debug')
+    expect(await run(apply({ takeOver: false }))).toHaveLength(1)
+  })
+
+  it('an equal autoscaler in another version has no leftover', async () => {
+    const { kube, run, kubectlApply } = setUp()
+    const autoscaler = (version: string, target: object) => ({
+      apiVersion: `autoscaling/${version}`,
+      kind: 'HorizontalPodAutoscaler',
+      metadata: { name: 'web' },
+      spec: { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }, maxReplicas: 3, ...target },
+    })
+    await kubectlApply(autoscaler('v1', { targetCPUUtilizationPercentage: 50 }))
+    const resource = { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } }
+    expect(
+      await run(kube.apply(autoscaler('v2', { metrics: [{ type: 'Resource', resource }] }), options)),
+    ).toHaveLength(1)
+  })
+
   it('a diff and a dry run fail without claiming a write', async () => {
     const { kube, failure, kubectlApply } = setUp()
     await kubectlApply(privileged)
@@ -150,22 +173,23 @@ it.each([
 it.each([
   [{}, 0],
   [{ takeOver: true }, 1],
-])('an object that is being deleted causes the same warnings in a diff with %o', async (options, count) => {
+])('an exempt object that is being deleted causes the same warnings in a diff with %o', async (options, count) => {
   const { other, run, warningsOf } = setUp()
   const finalized = configMap('a', { finalizers: ['example.com/wait'] })
   await run(other.apply(finalized, { fieldManager: 'test' }))
   await run(other.resource('v1', 'configmaps', { namespace: 'default' }).delete('a'))
-  expect(await warningsOf(finalized, options)).toHaveLength(count)
+  expect(
+    await warningsOf({ apiVersion: 'v1', kind: 'ConfigMap', metadata: finalized.metadata! }, options),
+  ).toHaveLength(count)
 })
 
-it('a Namespace causes one warning while it is being deleted, and none before', async () => {
+it('a Namespace causes one warning in a dry run while it is being deleted, and none before', async () => {
   const { other, run, warningsOf } = setUp()
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'old', finalizers: ['example.com/wait'] } }
   expect(await warningsOf(namespace)).toEqual([])
   await run(other.resource('v1', 'namespaces').delete('old'))
   const expected = ['FreshRead: Namespace old is being deleted; apply it again when it is gone']
-  expect(await warningsOf(namespace)).toEqual(expected)
-  expect(await warningsOf(namespace, { takeOver: true })).toEqual(expected)
+  expect(await warningsOf(namespace, { dryRun: 'All' })).toEqual(expected)
 })
 
 it("takeOver does not warn of a controller's own fields", async () => {

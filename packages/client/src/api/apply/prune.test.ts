@@ -41,12 +41,11 @@ async function setUp(first: KubeObject[] = [A, B]) {
 }
 
 describe('prune', () => {
-  it('warns of an applied member that an earlier call is still deleting', async () => {
+  it('fails for an applied member that an earlier call is still deleting', async () => {
     const finalized = configMap('b', { finalizers: ['example.com/a'] })
-    const { apply, run, warnings } = await setUp([A, finalized])
+    const { apply, run } = await setUp([A, finalized])
     await run(apply([A]))
-    await run(apply([A, finalized]))
-    expect(warnings).toEqual([expect.stringContaining('ConfigMap default/b is being deleted')])
+    await expect(run(apply([A, finalized]))).rejects.toThrow(/ConfigMap.*b.*is being deleted/)
   })
 
   it('warns if the objects of a set in the default namespace are all elsewhere', async () => {

@@ -67,3 +67,26 @@ it('deleteManifests accepts repeats that differ', async () => {
   await run(kube.apply(X, options))
   expect(await run(deleteManifests(kube, [X, Y]))).toHaveLength(1)
 })
+
+it('refuses two cluster-scoped objects of one name with stray namespaces, and names the field', async () => {
+  const { kube, failure, writes } = setUpDeployment()
+  const binding = (inNamespace: string) => ({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRoleBinding',
+    metadata: { name: 'a', namespace: inNamespace },
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'view' },
+    subjects: [{ kind: 'ServiceAccount', name: 'a', namespace: inNamespace }],
+  })
+  const { message } = await failure(kube.apply([binding('one'), binding('two')], options))
+  expect(message).toMatch(/both ClusterRoleBinding a,.*such as "subjects\.0\.namespace/)
+  expect(writes()).toEqual([])
+})
+
+it('accepts a repeated CRD with another version of controller-gen', async () => {
+  const { kube, run } = setUpDeployment()
+  const stamped = (version: string) => {
+    const crd = widgetCrd()
+    return { ...crd, metadata: { ...crd.metadata, annotations: { 'controller-gen.kubebuilder.io/version': version } } }
+  }
+  expect(await run(kube.apply([stamped('v0.16.1'), stamped('v0.19.0')], options))).toHaveLength(2)
+})

@@ -241,11 +241,8 @@ describe('calls that do nothing', () => {
     ['for await', (resource) => resource.watch({}, () => {})],
     ['for await', (resource) => resource.watch(() => {})],
     ['list().all()', (resource) => resource.list().items],
-  ])('%$: one warning says "%s"', (remedy, call) => {
-    const { resource, warnings } = setUp()
-    call(resource)
-    call(resource)
-    expect(warnings).toEqual([expect.stringContaining(remedy)])
+  ])('%$: a TypeError says "%s"', (remedy, call) => {
+    expect(() => call(setUp().resource)).toThrow(remedy)
   })
 
   it.each(['change', 'ADDED'])('an Informer refuses a listener for "%s"', (event) => {

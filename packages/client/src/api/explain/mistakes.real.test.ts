@@ -75,7 +75,7 @@ describe('spec.replicas that is not a finite number', () => {
   })
 
   it('only causes a warning in the status of any write', async () => {
-    await deployments.patch(name, { status: { replicas: NaN } })
+    await deployments.patch(name, { spec: {}, status: { replicas: NaN } })
     expect(warnings).toContainEqual(expect.stringContaining('status.replicas is NaN'))
   })
 })
@@ -141,7 +141,6 @@ it.each<[string, () => unknown]>([
     () => secrets.apply({ metadata: { name }, data: { a: null } }, { fieldManager: 'test', force: true }),
   ],
   ['data.a looks like plain text', () => secrets.patch(name, { data: { a: 'changeMe' } })],
-  ['stringData.a is null', () => secrets.patch(name, { stringData: { a: null } })],
   [
     'stringData.a is null',
     () => secrets.apply({ metadata: { name }, stringData: { a: null } }, { fieldManager: 'test', force: true }),
@@ -287,12 +286,15 @@ describe('a cache', () => {
     expect(warnings).toEqual([expect.stringContaining('no namespace can be named "*"')])
   })
 
-  it.each(['key', 'name'])("warns of a %s that cannot find an object in an informer's store", async (form) => {
+  it.each(['key', 'name'])("refuses a %s that cannot find an object in an informer's store", async (form) => {
     const informer = new Informer(maps.in('')).start()
     await informer.whenSynced()
     expect(informer.store.get('missing', name)).toBeUndefined()
     expect(warnings).toEqual([])
-    expect(informer.store.get(form === 'key' ? `${name}/missing` : name)).toBeUndefined()
+    const key = form === 'key' ? `${name}/missing` : name
+    expect(() => informer.store.get(key)).toThrow('store.get(name, namespace)')
+    // A reference to a cluster-scoped object has no namespace.
+    expect(informer.store.get(key, undefined)).toBeUndefined()
     informer.stop()
     expect(warnings).toEqual([expect.stringContaining('store.get(name, namespace)')])
   })

@@ -222,10 +222,15 @@ it.each(Object.entries(BY_OBJECT).filter(([name]) => name !== 'scale.update'))(
 
 it.each<[string, Call]>([
   ['update', (resource, object) => resource.update({ ...object, status: { replicas: 7 } } as KubeObject)],
-  ['patch', (resource, _, name) => resource.patch(name, { status: { replicas: 7 } })],
+  ['patch', (resource, _, name) => resource.patch(name, { spec: { replicas: 7 }, status: { replicas: 7 } })],
   [
     'a JSON patch',
-    (resource, _, name) => resource.patch(name, [{ op: 'add', path: '/status/replicas', value: 7 }], 'json'),
+    (resource, _, name) =>
+      resource.patch(
+        name,
+        ['spec', 'status'].map((part) => ({ op: 'add', path: `/${part}/replicas`, value: 7 })),
+        'json',
+      ),
   ],
   [
     'apply',

@@ -54,7 +54,7 @@ it.each<[string, () => ResourceClient]>([
     "the constructor's namespace",
     () => secretsOf(new KubeClient({ ...server.connection, namespace: 'tenant-a' }).with({})),
   ],
-  ["a defined resource's undefined option", () => Note.client(server.client(), missing)],
+  ['a defined resource without options', () => Note.client(server.client())],
 ])('%s covers all namespaces', async (_, open) => {
   expect(await namespacesIn(open())).toEqual(['tenant-a', 'tenant-b'])
 })

@@ -106,9 +106,9 @@ describe('an unknown field', () => {
     expect(await write({ fieldValidation: 'Ignore' })).not.toHaveProperty('datta')
   })
 
-  it('is left to the server in a patch and in a write of the status', async () => {
+  it('is left to the server in a write of the status', async () => {
     const { resource, requests } = stubbed('v1', 'pods')
-    await resource.patch(name, misspelled())
+    await resource.status.patch(name, { status: {}, ...misspelled() })
     await resource.status.update(misspelled())
     expect(requests.map(({ url }) => new URL(url).search)).toEqual(['', ''])
   })

@@ -22,13 +22,13 @@ const WITHOUT_PROGRESS: KubeServerOptions[] = [
 const WITHOUT_FALLBACK: KubeServerOptions = { featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true } }
 
 /** Starts a synced informer of ConfigMaps. */
-async function start(options: KubeServerOptions = {}) {
+async function start(options: KubeServerOptions = {}, resyncMs?: number) {
   const cluster = await startCluster(options)
   const { clock, kube: server } = cluster
   const warnings: string[] = []
   const client = clientOf(cluster, { warn: (message) => void warnings.push(message) })
   const maps = client.resource('v1', 'configmaps', { namespace: 'default' })
-  const informer = new Informer(maps).start()
+  const informer = new Informer(maps, resyncMs ? { resyncMs } : {}).start()
   await settle(clock, informer.whenSynced())
   await clock.step(0)
   const states: string[] = []
@@ -57,6 +57,24 @@ async function start(options: KubeServerOptions = {}) {
     },
   }
 }
+
+describe('with resyncMs', () => {
+  it('a frozen cache fails the watch', async () => {
+    await using lab = await start({}, 60_000)
+    lab.control.freeze()
+    await lab.write('ConfigMap')
+    await lab.pass(8)
+    expect(lab.informer.lastError).toMatchObject(TOO_LARGE)
+  })
+
+  it('a quiet collection causes no error', async () => {
+    await using lab = await start({}, 60_000)
+    await lab.write('Secret')
+    await lab.pass(8)
+    expect(lab.warnings).toEqual([])
+    expect(lab.informer.connection).toBe('live')
+  })
+})
 
 describe('a frozen cache', () => {
   it.each([...WITH_PROGRESS, WITHOUT_FALLBACK])(

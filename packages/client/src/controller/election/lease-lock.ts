@@ -127,7 +127,7 @@ export class LeaseLock {
     let lease = await this.#read(signal)
     if (members && lease?.spec?.holderIdentity === identity) {
       const leaving = { metadata: { annotations: { [members.annotation]: null } } }
-      lease = await this.#request(signal, (call) => this.#leases.patch(name, leaving, 'merge', call))
+      lease = await this.#request(signal, (call) => this.#leases.patch(name, leaving, 'merge', lenient(call)))
     }
     if (lease?.spec?.holderIdentity === identity && !members?.hasOthers()) {
       const now = this.#timestamp()
@@ -154,7 +154,7 @@ export class LeaseLock {
     const sinceSent = startStopwatch(this.#clock)
     this.#mayHold = true
     await this.#request(signal, (call) => {
-      if (isJoining) return this.#leases.patch(name, this.#memberRenewal(current, members), 'json', call)
+      if (isJoining) return this.#leases.patch(name, this.#memberRenewal(current, members), 'json', lenient(call))
       const lease = this.#claimed(current)
       return current ? this.#leases.update(lease, lenient(call)) : this.#leases.create(lease, call)
     }).catch((error: unknown) => {

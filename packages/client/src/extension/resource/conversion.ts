@@ -12,6 +12,7 @@ import {
 } from '../webhooks/conversion.ts'
 import { refinementProblems } from '../webhooks/refinements.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
+import { checkWrite } from './check-write.ts'
 import { explicitStep } from './explicit.ts'
 import type { ValidResource } from './options.ts'
 import { packed, unpacked } from './overflow.ts'
@@ -39,8 +40,9 @@ export function conversionFor(
     )
   }
   const convert = createConverter(resource, crd, { keepsWrongTypes: false, warn })
+  const checked = createConverter(resource, crd, { keepsWrongTypes: false, warn, checksWrites: true })
   const webhook: ResourceConversion = {
-    ...conversionWebhook({ crd: crd.metadata.name, convert }),
+    ...conversionWebhook({ crd: crd.metadata.name, convert: checked }),
     convert,
     convertAsWritten: createConverter(resource, crd, { keepsWrongTypes: true, warn() {} }),
     withDefaults: (object) => withDefaults(crd, object),
@@ -82,13 +84,15 @@ function haveSameFields(crd: Crd, a: string, b: string): boolean {
 }
 
 interface ConverterOptions extends Pick<Step, 'keepsWrongTypes'> {
+  /** Set for the conversions that the API server requests. */
+  readonly checksWrites?: boolean
   readonly warn: (message: string, object: KubeObject, session: WarningSession) => void
 }
 
 export function createConverter(
   { group, versions, storage }: Pick<ValidResource, 'group' | 'versions' | 'storage'>,
   crd: Crd,
-  { keepsWrongTypes, warn }: ConverterOptions,
+  { keepsWrongTypes, warn, checksWrites }: ConverterOptions,
 ): Convert {
   const names = Object.keys(versions)
   const alike = new Map(names.map((name) => [name, names.filter((other) => haveSameFields(crd, name, other))]))
@@ -147,6 +151,10 @@ export function createConverter(
     const third = from === storage ? [] : versionsWithSavedFields(object)
     for (const name of third.filter((one) => names.includes(one) && one !== storage)) {
       stored = await runStep(await runStep(stored, name, context), storage, context)
+    }
+    if (checksWrites && to === storage && versions[from]!.convert) {
+      const readBack = (name: string): Promise<KubeObject> => runStep(stored, name, { report() {}, warn() {} })
+      await checkWrite({ versions }, { source: object, version: from, schema: schemaOf(crd, from), readBack })
     }
     return packed(await runStep(stored, to, context), to === storage)
   }

@@ -114,8 +114,8 @@ export interface AdmissionWebhookOptions<
    * finalizers can be removed from a terminating object even if one of its fields already fails `validate`.
    *
    * The API server sends the webhook each write in the storage version. The webhook converts the object back, to check
-   * it against the schemas of the version that the client wrote. If `convert.toStorage` cannot represent a value, it
-   * must therefore pass the value to `kept.set` or throw. If it throws, the client gets 500 instead of 422.
+   * it against the schemas of the version that the client wrote. If `convert.toStorage` loses an invalid value, the
+   * conversion itself refuses the write, with 500 instead of 422.
    */
   readonly for: Target & NoInfer<KnownResource<Target>>
   /**

@@ -19,7 +19,7 @@ import { namesInVersions } from './default-name.ts'
 import { jsonPatch } from './json-patch.ts'
 import { type Rounded, roundLargeIntegers } from './large-integers.ts'
 import { type ReviewContext, reviewHandler } from './review.ts'
-import { type Objects, convert, inVersion, problemsHiddenBy, schemaProblems } from './versions.ts'
+import { type Objects, convert, inVersion, problemsHiddenBy, readBackProblems, schemaProblems } from './versions.ts'
 import type { Webhook } from './webhook.ts'
 
 interface AdmissionRequest {
@@ -129,7 +129,10 @@ interface Outcome {
 
 async function runValidate(review: Review, given: AdmissionContext): Promise<Outcome> {
   const { validate, request } = review
-  const invalidFields = await schemaProblems(review)
+  const unreadable = await readBackProblems(review)
+  // The schemas explain a problem better, but checking them may need the conversion that has just failed.
+  const invalid = await schemaProblems(review).catch((error: Error) => (unreadable.length > 0 ? [] : Promise.reject(error)))
+  const invalidFields = invalid.length > 0 ? invalid : unreadable
   // Skip `validate` if the schemas reject the object, because it may assume valid input.
   if (invalidFields.length > 0 || !validate) return { problems: invalidFields }
   const { object, oldObject } = argumentsOf(await inVersion(review, review.defined?.storage)).value

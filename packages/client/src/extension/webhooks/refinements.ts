@@ -35,6 +35,8 @@ export interface DefinedResource {
 interface FieldProblem {
   readonly field: string
   readonly message: string
+  /** The field has a value, so the problem is not that the object is partial. */
+  readonly isSet: boolean
 }
 
 /** Checks an object against the schemas of the version `name`. `object` and `oldObject` must be in that version. */
@@ -51,13 +53,25 @@ export async function refinementProblems(
     // Skip an unchanged spec or status, so that an object that predates a rule still accepts changes to its metadata.
     if (value === undefined || deepEqual(oldValue, value)) continue
     const result = await version[part]?.['~standard'].validate(value)
-    for (const issue of result?.issues ?? []) problems.push({ field: part + pathOf(issue), message: issue.message })
+    for (const issue of result?.issues ?? []) {
+      const found = keysOf(issue).reduce<unknown>((parent, key) => Reflect.get(Object(parent), key), value)
+      problems.push({
+        field: part + pathOf(issue),
+        message: issue.message,
+        isSet: found !== undefined && found !== null,
+      })
+    }
   }
   return problems
 }
 
 /** Formats a path as the API server does: `.ports[0].name`, or `.labels[example.com/tier]`. */
-function pathOf({ path = [] }: Issue): string {
-  const keys = path.map((segment) => String(typeof segment === 'object' ? segment.key : segment))
-  return keys.map((key) => (/^[a-z_][\w-]*$/i.test(key) ? `.${key}` : `[${key}]`)).join('')
+function pathOf(issue: Issue): string {
+  return keysOf(issue)
+    .map((key) => (/^[a-z_][\w-]*$/i.test(key) ? `.${key}` : `[${key}]`))
+    .join('')
+}
+
+function keysOf({ path = [] }: Issue): string[] {
+  return path.map((segment) => String(typeof segment === 'object' ? segment.key : segment))
 }

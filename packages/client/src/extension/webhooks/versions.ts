@@ -11,6 +11,8 @@
  */
 import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import type { AdmissionProblem, AdmissionSettings } from './admission-options.ts'
 import {
   KEPT_VALUES,
@@ -87,6 +89,23 @@ export async function schemaProblems(review: Review): Promise<Problems> {
     if (problems.length > 0) return problems
   }
   return keptValueProblems(review, request.object)
+}
+
+/** Refuses a change that a served version could not read, because the object would fail every list of that version. */
+export async function readBackProblems(review: Review): Promise<Problems> {
+  const { defined, request } = review
+  const [after, before] = [fieldsOf(request.object), fieldsOf(request.oldObject)]
+  const field = ['spec', 'status'].find((part) => !deepEqual(after[part], before[part]))
+  if (!defined || !request.object || !field) return []
+  for (const [name, version] of Object.entries(defined.versions)) {
+    if (!hasConversion(version) || fieldsOf(version).served === false) continue
+    try {
+      await convert(review, request.object, `${defined.group}/${name}`, 'convertAsWritten')
+    } catch (error) {
+      return [{ field, message: `cannot be read as ${name}: ${messageOf(error)}` }]
+    }
+  }
+  return []
 }
 
 /** Validates edits to `kept` annotations. A kept value may belong to any version, so every version is checked. */

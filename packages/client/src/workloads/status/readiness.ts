@@ -69,7 +69,7 @@ function describeCondition(object: KubeObject, type: string): string {
   return quote(`${type}=${status}`, reason, message)
 }
 
-/** Describes a condition that looks unhealthy. That is a guess, so it changes warnings and messages, but no verdict. */
+/** Describes a condition that looks unhealthy. That is a guess, so a `Ready` condition overrules it. */
 export function describeBadCondition(object: KubeObject): string | undefined {
   const type =
     BAD_CONDITIONS.find((each) => hasStatus(object, each, 'True')) ??

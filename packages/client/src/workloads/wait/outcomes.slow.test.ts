@@ -97,7 +97,10 @@ describe('after a Deployment has exceeded its deadline', () => {
     const changed = await cluster.setImage(image)
     const leftOver = {
       ...changed,
-      status: { ...(changed as { status: object }).status, observedGeneration: changed.metadata!.generation },
+      status: {
+        ...(changed as unknown as { status: object }).status,
+        observedGeneration: changed.metadata!.generation,
+      },
     }
     cluster.intercept = (url) => {
       if (url.endsWith('/deployments/a')) return Response.json(leftOver)

@@ -128,10 +128,23 @@ describe('isReady', () => {
   })
 })
 
+it.each([
+  ['it has NotReady=True: Why', custom(having('NotReady', 'True', { reason: 'Why' }))],
+  ['it has Synced=False', custom(having('Synced', 'False'))],
+  ['it has Available=False', custom(having('Available', 'False'))],
+  [
+    'it has Programmed=Unknown',
+    custom(having('Programmed', 'Unknown'), { apiVersion: 'gateway.networking.k8s.io/v1' }),
+  ],
+  ['its phase is Degraded', custom({ phase: 'Degraded' })],
+])('a custom resource without Ready stays pending if %s, unless isReady decides', async (evidence, object) => {
+  const { wait } = serve(object)
+  await expect(wait()).rejects.toThrow(evidence)
+  expect(await wait(() => true)).toHaveLength(1)
+})
+
 describe('the warning about a doubtful object', () => {
   it.each([
-    ['it has NotReady=True: Why', custom(having('NotReady', 'True', { reason: 'Why' }))],
-    ['it has Synced=False', custom(having('Synced', 'False'))],
     [
       'it has Synced=False: access denied',
       custom({
@@ -141,12 +154,6 @@ describe('the warning about a doubtful object', () => {
         ],
       }),
     ],
-    ['it has Available=False', custom(having('Available', 'False'))],
-    [
-      'it has Programmed=Unknown',
-      custom(having('Programmed', 'Unknown'), { apiVersion: 'gateway.networking.k8s.io/v1' }),
-    ],
-    ['its phase is Degraded', custom({ phase: 'Degraded' })],
     ['its status is empty', custom()],
     ['it has 1 of 2 replicas ready, with the strategy OnDelete', onDelete(1)],
   ])('says once that %s, unless isReady decides', async (evidence, object) => {
@@ -158,14 +165,21 @@ describe('the warning about a doubtful object', () => {
     expect(warnings).toEqual([
       expect.stringContaining(`${object.kind} a as ready, but ${evidence}. Pass the option "isReady"`),
     ])
-    expect(urls, 'discovery, and one GET for each wait').toHaveLength(4)
+    expect(urls, 'discovery, one GET for each wait, and the columns without a status').toHaveLength(
+      'status' in object && object.status ? 4 : 6,
+    )
   })
 
   it('is repeated for a bad condition after an empty status', async () => {
     const object = custom()
     const { wait, warnings } = serve(object)
     await wait()
-    object.status = having('Synced', 'False')
+    object.status = {
+      conditions: [
+        { type: 'Ready', status: 'True' },
+        { type: 'Synced', status: 'False' },
+      ],
+    }
     await wait()
     expect(warnings).toEqual([expect.stringContaining('is empty'), expect.stringContaining('Synced=False')])
   })

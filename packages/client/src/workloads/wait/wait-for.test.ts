@@ -14,7 +14,7 @@ describe('against a server', () => {
   afterEach(() => cluster.close())
   const run = <T>(promise: Promise<T>) => settle(cluster.clock, promise)
   const resource = (apiVersion: string, name: string, namespace = 'default') =>
-    clientOf(cluster).resource<{ metadata: object; spec?: object }>(apiVersion, name, { namespace })
+    clientOf(cluster).resource<{ metadata: object; spec?: object; status?: object }>(apiVersion, name, { namespace })
   const spec = { containers: [{ name: 'c', image: 'i' }] }
   const limits = { timeoutMs: 2000 }
 
