@@ -71,7 +71,7 @@ describe.skipIf(!KUBECTL)('drain', () => {
     const pods = kube.resource('v1', 'pods', { namespace: 'default' })
     const { items } = await pods.list({ fieldSelector: 'spec.nodeName=node-1' }).all()
     const { spec } = await kube.resource('v1', 'nodes').get('node-1')
-    return { unschedulable: spec?.unschedulable, apps: items.map(({ metadata }) => metadata?.labels?.['app']) }
+    return { unschedulable: spec?.unschedulable, apps: items.map(({ metadata }) => metadata.labels?.['app']) }
   }
 
   it('leaves only DaemonSet and mirror pods, as kubectl does', async () => {
@@ -134,7 +134,7 @@ describe.skipIf(!KUBECTL)('undoRollout', () => {
     const state = async () => {
       await cluster.server.cluster.settled()
       const { metadata, spec } = await deployments.get('web')
-      return { annotations: metadata?.annotations, generation: metadata?.generation, spec }
+      return { annotations: metadata.annotations, generation: metadata.generation, spec }
     }
     return { ...cluster, state }
   }

@@ -42,7 +42,7 @@ export async function top(kube: KubeClient): Promise<string[][]> {
       containers.reduce((sum, { usage }) => sum + parseQuantity(usage[resource]), 0)
     const cores = Math.round(total('cpu') * 1000) / 1000
     const bytes = Math.round(total('memory') / MEBIBYTE) * MEBIBYTE
-    return [metadata?.name ?? '', formatQuantity(cores), formatQuantity(bytes, 'BinarySI')]
+    return [metadata.name, formatQuantity(cores), formatQuantity(bytes, 'BinarySI')]
   })
   return [['NAME', 'CPU', 'MEMORY'], ...rows]
 }

@@ -52,7 +52,7 @@ export function cronJobController(kube: KubeClient, cache: KubeCache): Controlle
     const now = clock.now()
     const run = latestRun(spec.schedule, now)
     const isPaused = spec.suspend || cronJob.metadata.deletionTimestamp !== undefined
-    const isDue = !isPaused && run > Math.max(lastRun, timeOf(cronJob.metadata?.creationTimestamp))
+    const isDue = !isPaused && run > Math.max(lastRun, timeOf(cronJob.metadata.creationTimestamp))
     const isTooLate = now - run > (spec.startingDeadlineSeconds ?? Infinity) * 1000
     const isBlocked = spec.concurrencyPolicy === 'Forbid' && active.length > 0
     if (isDue && !isTooLate && !isBlocked) {
@@ -82,7 +82,7 @@ function jobOf(cronJob: CronJobObject, run: number): Job {
     metadata: {
       // The same run always gets the same name, so it cannot start twice.
       name: `${nameOf(cronJob)}-${run / 60_000}`,
-      namespace: cronJob.metadata?.namespace ?? '',
+      namespace: cronJob.metadata.namespace ?? '',
       labels: { ...metadata?.labels, [MANAGED_BY]: MANAGER },
       annotations: { ...metadata?.annotations, [SCHEDULED_AT]: timestampOf(run) },
     },

@@ -80,7 +80,7 @@ test("does not delete a Job that has taken an old one's name", async () => {
   const jobs = colleague.resource('batch/v1', 'jobs', { namespace: 'default' })
   await v1.create(report({ jobTemplate: template('exit 1') }))
   await jobsAfter(3)
-  const name = (await jobs.list().all()).items[0]!.metadata!.name!
+  const name = (await jobs.list().all()).items[0]!.metadata.name
   const spec = {
     template: {
       spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox', command: ['sleep', '600'] }] },

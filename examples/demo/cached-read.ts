@@ -19,7 +19,7 @@ export async function showCachedRead({ control, baseURL, clock, timeline }: Stag
     'FreshRead',
     'PATCH configmap site: banner: sale',
     () => configMaps.patch('site', { data: { banner: 'sale' } }),
-    ({ metadata }) => `stored as resourceVersion ${metadata?.resourceVersion}`,
+    ({ metadata }) => `stored as resourceVersion ${metadata.resourceVersion}`,
   )
   const sentBefore = session.stats().sent
   await timeline.ask('informer', "store.get('site')", async () => informer.store.get('site'), describe)

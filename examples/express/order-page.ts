@@ -10,6 +10,6 @@ export function orderPage(baseURL: string): (request: Request) => Promise<Respon
       const { items } = await orders
         .list({ labelSelector: 'app=orders', resourceVersion: '0', signal: request.signal })
         .all()
-      return new Response(items.map(({ metadata, data }) => `${metadata?.name}: ${data?.['item']}`).join('\n'))
+      return new Response(items.map(({ metadata, data }) => `${metadata.name}: ${data?.['item']}`).join('\n'))
     })
 }

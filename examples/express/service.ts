@@ -53,7 +53,7 @@ app.get('/orders/:name', async (request, response) => {
       if (!isNotFound(error)) throw error
     })
   // The caller chooses the name, and the namespace has other ConfigMaps too.
-  if (order?.metadata?.labels?.['app'] === 'orders') response.json(order.data ?? {})
+  if (order?.metadata.labels?.['app'] === 'orders') response.json(order.data ?? {})
   else response.status(404).json({})
 })
 app.use(reportError)

@@ -14,7 +14,7 @@ async function run(): Promise<InformerOutcome> {
   const told: string[] = []
   await informer.start().whenSynced()
   for (const name of ['a', 'b']) {
-    const added = new Promise((resolve) => informer.once('add', ({ metadata }) => resolve(told.push(metadata!.name!))))
+    const added = new Promise((resolve) => informer.once('add', ({ metadata }) => resolve(told.push(metadata.name))))
     await maps.create({ metadata: { name } })
     await added
   }

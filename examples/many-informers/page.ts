@@ -19,5 +19,5 @@ const button = document.body.appendChild(document.createElement('button'))
 button.textContent = 'Get the namespace'
 button.addEventListener('click', async () => {
   const { metadata } = await kube.resource('v1', 'namespaces').get('default')
-  button.textContent = `Namespace ${metadata?.name}`
+  button.textContent = `Namespace ${metadata.name}`
 })

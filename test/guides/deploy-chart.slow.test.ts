@@ -39,6 +39,12 @@ test.each(['shop', 'default'])('does not kill a running migration in the namespa
   expect(server.journal.writes({ verb: 'delete', resource: 'jobs' })).toEqual([])
 })
 
+test('runs the migration of a chart that has a deletion hook, and not that hook', async () => {
+  const { deploy, names } = await start()
+  await deploy([hook('true'), hook('true', { name: 'drop', annotations: { 'helm.sh/hook': 'pre-delete' } })])
+  expect(await names('jobs')).toEqual(['migrate'])
+})
+
 test('does not start a migration beside one with another name', async () => {
   const { deploy, names } = await start()
   await expect(deploy([hook('sleep 1000', { name: 'migrate-1' })], 500)).rejects.toMatchObject({ name: 'TimeoutError' })

@@ -13,7 +13,9 @@ import { type DeleteOptions, splitDeleteOptions } from '../api/resource/resource
  *
  * @example
  * ```ts
- * await evictPod(pods, 'web', { gracePeriodSeconds: 10 })
+ * // Without the uid, a retry could evict a StatefulSet's replacement pod.
+ * const { name, uid = '' } = (await pods.get('web')).metadata
+ * await evictPod(pods, name, { preconditions: { uid } })
  * ```
  */
 export async function evictPod(pods: PodResource, name: string, options: DeleteOptions = {}): Promise<void> {

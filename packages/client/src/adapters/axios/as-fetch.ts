@@ -71,7 +71,7 @@ export function axiosTransport(
       method,
       headers: { ...headers },
       // axios would send the whole buffer below a view.
-      data: typeof body === 'object' ? body.slice().buffer : body,
+      data: typeof body === 'object' ? new Uint8Array(body) : body,
       ...(signal && { signal: own?.signal ?? signal }),
       freshRead: false,
       'axios-retry': { retries: 0 },

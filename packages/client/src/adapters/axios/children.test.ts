@@ -1,3 +1,4 @@
+import { inspect } from 'node:util'
 import axios, { create } from 'axios'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { TOKEN, connected } from '../../../test/support/connected.ts'
@@ -43,6 +44,32 @@ it('leaves a child with freshRead: false alone', async () => {
 it.each(['/api/v1/users', '/orders'])("does not retry a child's request for %s", async (path) => {
   server.replies.push(throttled)
   await expect(start().http.create().get(path)).rejects.toMatchObject({ status: 429 })
+})
+
+it("hides the token in the error of a child's other request", async () => {
+  server.replies.push(throttled)
+  const child = start().http.create({ headers: { authorization: TOKEN } })
+  const error = await child.get('/version').catch((thrown) => thrown)
+  expect(error.status).toBe(429)
+  expect(inspect(error, { depth: null }) + JSON.stringify(error)).not.toContain(TOKEN)
+})
+
+it('lets a child with freshRead: false send through another session', async () => {
+  const own = instantSession()
+  await start()
+    .http.create({ freshRead: false, adapter: 'fetch', env: { fetch: own.fetch } })
+    .post(PODS, POD)
+  await own.fetch(server.url + CACHED)
+  expect(lastVersion()).toBe('7')
+})
+
+it("refuses a session for a child that would lose a client's cluster", async () => {
+  const { kube } = await connected()
+  const http = create()
+  expect(() => attachFreshRead(kube as never, http as never)).toThrow('wrong order')
+  attachFreshRead(http, kube)
+  expect(() => attachFreshRead(http.create(), instantSession())).toThrow('kube.with({ session })')
+  expect(attachFreshRead(http.create({ baseURL: server.url }), instantSession())).toBeTypeOf('function')
 })
 
 it('does not attach the children of the global axios', async () => {

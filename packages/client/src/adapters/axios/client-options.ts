@@ -32,7 +32,7 @@ export function refuseOwnTransport(config: Config): void {
   if (decompress === false) refuse('decompress: false', 'connect() always decompresses')
   if (responseEncoding && !/^utf-?8$/i.test(responseEncoding)) refuse('responseEncoding', "decode an 'arraybuffer'")
   if (typeof data === 'object' && 'getBoundary' in Object(data))
-    refuse('data from form-data', 'use the global FormData')
+    refuse('data', 'instead of postForm() or the form-data package, pass a global FormData')
 }
 
 function refuse(name: string, remedy: string): never {

@@ -23,7 +23,7 @@ export function toRawRequest(baseURL: string, input: string | URL | Request, ini
 
   const { body: content, redirect = request?.redirect ?? 'follow' } = given.init
   const hasBody = !/^(GET|HEAD)$/.test(method)
-  if (content && !hasBody) throw new TypeError(`KubeClient: a ${method} cannot have a body; set "method"`)
+  if (content && !hasBody) throw new TypeError(`KubeClient: a ${method} cannot have a body; remove it, or set "method"`)
   // Firefox has no `Request.body`, so only `null` shows that there is none.
   const source = content ?? (hasBody && request?.body !== null ? request : undefined)
   const raw = { method, target, headers, signal: given.signal ?? undefined, redirect }

@@ -232,6 +232,22 @@ describe('kube.fetch', () => {
     expect(await Promise.all([read('a'), read('b')])).toEqual([{ user: 'Bearer a' }, { user: 'Bearer b' }])
   })
 
+  it('has responses whose Status the guards accept', async () => {
+    const { kube } = stubClient(() => statusResponse(409, { reason: 'AlreadyExists' }))
+    const response = await kube.fetch(PODS, CREATE)
+    const error = await response.json()
+    expect(isAlreadyExists(error)).toBe(true)
+    expect(isAlreadyExists({ response, error }), "openapi-fetch's result").toBe(true)
+  })
+
+  it.each(['.%5Cjane', 'a/proxy/.%2Fsrc%2F.'])(
+    'sends the escaped name %s, which cannot leave the server',
+    async (name) => {
+      const { kube } = stubClient(() => Response.json(POD))
+      expect((await kube.fetch(`${PODS}/${name}`)).url).toContain(name)
+    },
+  )
+
   it('names an option that it does not know', async () => {
     const { kube } = stubClient(() => new Response())
     await expect(kube.fetch(PODS, { freshRead: { timeout: 1 } as never })).rejects.toThrow('timeoutMs')

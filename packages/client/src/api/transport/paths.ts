@@ -56,7 +56,9 @@ export function objectPath(resource: Resource, namespace: string, name: string):
 export function checkedPath(given: string): string {
   const path = given.startsWith('/') ? given : `/${given}`
   // URL parsers drop tabs and newlines, and read a backslash as a slash. A gateway may decode a slash before it routes.
-  if (!/[\t\n\r]|^[^?]*([/\\]|%2f|%5c)(\.|%2e){1,2}([/\\?#]|%2f|%5c|[\0- ]*$)/i.test(path)) return path
+  const hasDotSegment = /^[^?]*[/\\](\.|%2e){1,2}([/\\?#]|[\0- ]*$)/i.test(path)
+  const hasEncodedParent = /^[^?]*([/\\]|%2f|%5c)(\.|%2e){2}([/\\?#]|%2f|%5c|[\0- ]*$)/i.test(path)
+  if (!hasDotSegment && !hasEncodedParent && !/[\t\n\r]/.test(path)) return path
   const shown = describeValue(path.split('?', 1)[0])
   throw new TypeError(`Invalid path ${shown}: it may not contain a "." or ".." segment, a tab or a line break`)
 }

@@ -131,7 +131,9 @@ async function runValidate(review: Review, given: AdmissionContext): Promise<Out
   const { validate, request } = review
   const unreadable = await readBackProblems(review)
   // The schemas explain a problem better, but checking them may need the conversion that has just failed.
-  const invalid = await schemaProblems(review).catch((error: Error) => (unreadable.length > 0 ? [] : Promise.reject(error)))
+  const invalid = await schemaProblems(review).catch((error: Error) =>
+    unreadable.length > 0 ? [] : Promise.reject(error),
+  )
   const invalidFields = invalid.length > 0 ? invalid : unreadable
   // Skip `validate` if the schemas reject the object, because it may assume valid input.
   if (invalidFields.length > 0 || !validate) return { problems: invalidFields }
