@@ -7,7 +7,7 @@ export async function drain(kube: KubeClient, node: string, backOff = () => setT
   const pods = kube.resource('v1', 'pods')
   const evictable = []
   for (const pod of (await pods.list({ fieldSelector: matchFields({ 'spec.nodeName': node }) }).all()).items) {
-    const { name, namespace = '', uid = '', annotations = {} } = pod.metadata ?? {}
+    const { name, namespace = '', uid = '', annotations = {} } = pod.metadata
     if ('kubernetes.io/config.mirror' in annotations) continue
     const owner = controllerOf(pod)
     const isFinished = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'

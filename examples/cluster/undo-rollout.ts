@@ -15,7 +15,7 @@ export async function undoRollout(kube: KubeClient, namespace: string, name: str
   const { items } = await replicaSets.list({ labelSelector: matchSelector(spec?.selector) }).all()
   const history = items.filter((set) => controllerOf(set)?.uid === metadata.uid)
   history.sort((a, b) => revisionOf(b) - revisionOf(a))
-  for (const set of history) delete set.spec?.template?.metadata.labels?.['pod-template-hash']
+  for (const set of history) delete set.spec?.template?.metadata?.labels?.['pod-template-hash']
   // Compare the templates, because the current one may have no ReplicaSet yet.
   const isCurrent = (set: ReplicaSet) => isDeepStrictEqual(set.spec?.template, spec?.template)
   const target = history.find((set) => (revision === 0 ? !isCurrent(set) : revisionOf(set) === revision))
