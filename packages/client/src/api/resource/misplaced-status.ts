@@ -12,7 +12,7 @@ import type { Collection } from './observe-listing.ts'
 
 const TYPE_AND_METADATA = /^(apiVersion|kind|metadata)$/
 /** An update or an apply may pass a whole object without a status, to clear the stored one. */
-const IGNORED = {
+const IGNORED: Record<'update' | 'patch' | 'apply', RegExp> = {
   patch: /^(?!(apiVersion|kind|metadata)$)./,
   apply: /^(?!(apiVersion|kind|metadata|spec)$)./,
   update: /^(conditions|phase|observedGeneration)$/,
