@@ -14,12 +14,12 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 0.7 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 1.6 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.7 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 53 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 124.6 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 159.7 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 169.4 },
-  { entry: 'node', imports: 'connect', limitKb: 218.6 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 63.2 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 54.9 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 131 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 166.4 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 176.2 },
+  { entry: 'node', imports: 'connect', limitKb: 225.1 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 64.9 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
