@@ -34,6 +34,9 @@ test('a patch is checked against the type', async () => {
     metadata: { labels: { old: null } },
     spec: { strategy: { $retainKeys: ['type'] } },
   }
+  const pod = { '$setElementOrder/containers': [{ name: 'a' }] }
+  await deployments.patch('a', { spec: { template: { spec: pod } } }, 'strategic')
+  await deployments.patch('a', { metadata: { '$deleteFromPrimitiveList/finalizers': ['a/b'] } }, 'strategic')
   for (const each of [patch, '{}', [{ op: 'remove', path: '/spec' }]]) await deployments.patch('a', each)
   expectTypeOf(deployments.patch('a', JSON.parse('{}') as unknown)).resolves.toHaveProperty('spec')
 })

@@ -10,11 +10,14 @@ const REMEDY = 'is being deleted; apply it again when it is gone'
 /** Returns an error if the apply of `manifest` was in vain, because its `result` will disappear. */
 export function terminatingError(manifest: KubeObject, result: KubeObject): Error | undefined {
   const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = (result?.metadata ?? {}) as ObjectMeta
-  const { uid, ownerReferences } = manifest.metadata!
+  const { uid, ownerReferences, finalizers: kept } = manifest.metadata!
   // A controller expects to meet such an object, and may be releasing its finalizer.
   if (!deletionTimestamp || uid || ownerReferences?.length) return undefined
   const hasContents = Object.keys(manifest).some((key) => !/^(apiVersion|kind|metadata)$/.test(key))
-  const isLost = isNamespace(result) || (hasContents && (finalizers?.length || deletionGracePeriodSeconds))
+  // A Namespace has only metadata, so an empty list of finalizers is the only sign of a release.
+  const isLost = isNamespace(result)
+    ? kept?.length !== 0
+    : hasContents && (finalizers?.length || deletionGracePeriodSeconds)
   return isLost ? codedError('ERR_OBJECT_DELETED', `it ${REMEDY}`) : undefined
 }
 

@@ -293,6 +293,7 @@ describe('a cache', () => {
     expect(warnings).toEqual([])
     const key = form === 'key' ? `${name}/missing` : name
     expect(() => informer.store.get(key)).toThrow('store.get(name, namespace)')
+    expect(() => informer.store.get(key, { namespace: name } as never)).toThrow('store.get(name, namespace)')
     // A reference to a cluster-scoped object has no namespace.
     expect(informer.store.get(key, undefined)).toBeUndefined()
     informer.stop()

@@ -141,6 +141,10 @@ describe("null in a Secret's stringData", () => {
     await expect(secrets.patch(name, { stringData: { bob: null } }, type)).rejects.toThrow('null in "data"')
   })
 
+  it('is refused in a patch as text', async () => {
+    await expect(secrets.patch(name, '{"stringData":{"bob":null}}', 'merge')).rejects.toThrow('null in "data"')
+  })
+
   it('is accepted beside null in data, which removes the key', async () => {
     expect(await secrets.patch(name, { stringData: { bob: null }, data: { bob: null } })).not.toHaveProperty('data.bob')
   })
@@ -171,6 +175,8 @@ describe('kube.apply of a terminating object', () => {
     await kube.apply(namespace, MANAGER)
     await kube.resource('v1', 'namespaces').delete(name)
     await expect(kube.apply(namespace, MANAGER)).rejects.toThrow('is being deleted')
+    const released = await kube.apply({ ...namespace, metadata: { name, finalizers: [] } }, MANAGER)
+    expect(released).toHaveLength(1)
   })
 
   it.each([

@@ -1,10 +1,10 @@
-import { messageOf } from '../../lib/platform.ts'
+import { jsonOf, messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import { stringifyJson } from '../../protocol/json.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeError, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeRequest } from './kube-request.ts'
-import { stringifyBody } from './request-checks.ts'
+import { checkValues, stringifyBody } from './request-checks.ts'
 
 /** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
 const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
@@ -22,7 +22,10 @@ export async function encodeBody(
   signal: AbortSignal | undefined,
 ): Promise<string> {
   const { method, path, body, contentType } = request
-  if (typeof body === 'string') return body
+  if (typeof body === 'string') {
+    if (body.includes('"stringData"')) checkValues(reader.session, { ...request, body: jsonOf(body) })
+    return body
+  }
   let json = stringifyBody(reader.session, request)
   if (json.mayBeRounded && (method === 'PUT' || method === 'PATCH')) {
     json = stringifyJson(body, await readStored(reader, path, signal))

@@ -1,6 +1,7 @@
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { startWebhookCluster, uniqueName } from '../../../test/support/clusters/webhook-cluster.ts'
+import { convertByReview } from '../../../test/support/reviews.ts'
 import { admissionWebhook, defineResource } from '../../extension.ts'
 
 const cluster = await startWebhookCluster()
@@ -8,9 +9,9 @@ afterEach(() => cluster.reset())
 afterAll(() => cluster.close())
 
 /** v1 loses an invalid duration, and cannot read a mirror that is not a URL. */
-async function install(...webhooks: ('validate' | 'mutate')[]) {
+function defineBackup() {
   const timeout = z.string().refine((text) => /^\d{1,3}s$/.test(text), 'must be seconds, such as 30s')
-  const resource = defineResource({
+  return defineResource({
     group: `${uniqueName()}.example.com`,
     kind: 'Backup',
     plural: 'backups',
@@ -33,6 +34,10 @@ async function install(...webhooks: ('validate' | 'mutate')[]) {
       v2: { spec: z.object({ seconds: z.int(), mirror: z.string() }) },
     },
   })
+}
+
+async function install(...webhooks: ('validate' | 'mutate')[]) {
+  const resource = defineBackup()
   const mutate = ({ metadata }: { metadata: { labels?: object } }) => void (metadata.labels = { seen: 'true' })
   const admission = webhooks.map((type) => admissionWebhook({ for: resource, ...(type === 'mutate' && { mutate }) }))
   await cluster.install(resource.crd, [resource.conversionWebhook, ...admission])
@@ -89,5 +94,23 @@ it(
     const { v1, v2 } = await install('validate')
     await v2.create({ metadata, spec: { seconds: 5000, mirror: VALID.mirror } })
     expect(await v1.patch('a', { metadata: { labels: { a: 'b' } } })).toMatchObject({ spec: { timeout: '5000s' } })
+  },
+)
+
+it.each([{ timeout: '30d' }, { mirror: 'no URL' }])(
+  'an object with %j from an earlier storage version stays readable',
+  async (change) => {
+    const resource = defineBackup()
+    const apiVersion = `${resource.group}/v1`
+    const managedFields = [
+      { apiVersion, time: new Date(Date.now() - 60_000).toISOString(), fieldsV1: { 'f:spec': {} } },
+    ]
+    const stored = {
+      apiVersion,
+      kind: 'Backup',
+      metadata: { name: 'a', uid: '1', managedFields },
+      spec: { ...VALID, ...change },
+    }
+    expect(await convertByReview(resource, stored, `${resource.group}/v2`)).toHaveProperty('spec.seconds')
   },
 )

@@ -1,5 +1,6 @@
 // Converts between the versions of a defined resource, always by way of the storage version.
 import type { KubeObject } from '../../index.ts'
+import { type Clock, systemClock } from '../../lib/clock.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { CONSOLE, type WarningSession, isNewWarning, logWarning } from '../../lib/warnings.ts'
 import type { CustomResourceConversion } from '../../types.ts'
@@ -154,7 +155,8 @@ export function createConverter(
     }
     if (checksWrites && to === storage && versions[from]!.convert) {
       const readBack = (name: string): Promise<KubeObject> => runStep(stored, name, { report() {}, warn() {} })
-      await checkWrite({ versions }, { source: object, version: from, schema: schemaOf(crd, from), readBack })
+      const now = ((session.options as { clock?: Clock }).clock ?? systemClock).now()
+      await checkWrite({ versions }, { source: object, version: from, schema: schemaOf(crd, from), now, readBack })
     }
     return packed(await runStep(stored, to, context), to === storage)
   }

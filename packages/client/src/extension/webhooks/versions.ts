@@ -96,7 +96,9 @@ export async function readBackProblems(review: Review): Promise<Problems> {
   const { defined, request } = review
   const [after, before] = [fieldsOf(request.object), fieldsOf(request.oldObject)]
   const field = ['spec', 'status'].find((part) => !deepEqual(after[part], before[part]))
-  if (!defined || !request.object || !field) return []
+  // During an upgrade, the object may have a version that this replica does not know.
+  const isKnown = Object.hasOwn(defined?.versions ?? {}, String(after.apiVersion).split('/')[1] ?? '')
+  if (!defined || !request.object || !field || !isKnown) return []
   for (const [name, version] of Object.entries(defined.versions)) {
     if (!hasConversion(version) || fieldsOf(version).served === false) continue
     try {

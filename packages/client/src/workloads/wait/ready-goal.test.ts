@@ -155,6 +155,7 @@ describe('the warning about a doubtful object', () => {
       }),
     ],
     ['its status is empty', custom()],
+    ['its state is Failed', custom({ state: 'Failed' })],
     ['it has 1 of 2 replicas ready, with the strategy OnDelete', onDelete(1)],
   ])('says once that %s, unless isReady decides', async (evidence, object) => {
     const { wait, warnings, urls } = serve(object)

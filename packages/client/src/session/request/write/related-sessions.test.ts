@@ -59,6 +59,17 @@ it.each([
   expect(order()).toEqual(['other', 'old'])
 })
 
+it('an impersonated user is the same with other groups', async () => {
+  const { clock, kube, podsOf, sessionOf, save, order } = start()
+  const inGroups = (...groups: string[]) =>
+    podsOf(kube.with({ impersonate: { user: 'ada', groups }, session: sessionOf() }))
+  void save(inGroups('a'), 'old')
+  await clock.step(200)
+  void save(inGroups('b'), 'new')
+  await clock.step(10_000)
+  expect(order()).toEqual(['old', 'new'])
+})
+
 it('an eviction holds nobody', async () => {
   const { clock, forRequest, save, order } = start()
   void evictPod(forRequest(), 'a')
