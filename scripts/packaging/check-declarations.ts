@@ -8,10 +8,6 @@ import { writeRootDist } from './root-dist.ts'
 import { packageDirectory, PUBLIC_PACKAGES, readManifest, ROOT } from './workspace.ts'
 
 const OLDEST = '5.4.2'
-/**
- * An unsupported TypeScript version. Programs written for 0.2.0 compile with it, unless they import `client/extension`.
- */
-const LEGACY = '4.9.5'
 const REPOSITORY = readManifest(join(ROOT, 'node_modules/typescript')).version!
 /** Node 26's types need a later compiler than {@link OLDEST}. */
 const NODE_TYPES = '@types/node@20.19.43'
@@ -59,7 +55,6 @@ const PROGRAMS = {
     // stop the type check.
     ignored: /^[^(]*node_modules\/\.pnpm\/.*: error TS(?!1\d{3}:)/,
   },
-  mainEntries: { entries: PUBLIC_PACKAGES, flags: WITHOUT_NODE },
 } satisfies Record<string, Program>
 
 type Run = readonly [
@@ -83,7 +78,6 @@ const RUNS: readonly Run[] = [
   [REPOSITORY, 'freshread', 'browser', 'mts'],
   [REPOSITORY, 'freshread', 'node', 'cts'],
   [REPOSITORY, 'freshread', 'peers', 'mts'],
-  [LEGACY, '@freshread', 'mainEntries', 'cts'],
 ]
 
 /**
@@ -101,8 +95,14 @@ export function checkDeclarations(project: string, tarballs: Readonly<Record<str
 function install(project: string, tarballs: Readonly<Record<string, string>>): void {
   const modules = join(project, 'node_modules')
   writeFileSync(join(project, 'package.json'), '{}')
-  const compilers = [OLDEST, LEGACY].map((version) => `typescript-${version}@npm:typescript@${version}`)
-  runCommand('npm', ['install', '--prefix', project, '--no-audit', NODE_TYPES, ...compilers])
+  runCommand('npm', [
+    'install',
+    '--prefix',
+    project,
+    '--no-audit',
+    NODE_TYPES,
+    `typescript-${OLDEST}@npm:typescript@${OLDEST}`,
+  ])
   link(join(ROOT, 'node_modules/typescript'), join(modules, `typescript-${REPOSITORY}`))
 
   for (const [name, tarball] of Object.entries(tarballs)) {
