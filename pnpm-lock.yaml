@@ -222,6 +222,9 @@ importers:
       express:
         specifier: ^5.3.0
         version: 5.3.0(supports-color@7.2.0)
+      ky:
+        specifier: 2.3.0
+        version: 2.3.0
       msw:
         specifier: 3.0.13
         version: 3.0.13(@types/node@26.6.13)(graphql@16.16.0)(supports-color@7.2.0)(typescript@7.1.2)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))

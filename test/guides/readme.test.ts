@@ -62,7 +62,9 @@ test("the recipe's failures are as in performance.md", () => {
 })
 
 test('the cost of a session on axios is as in performance.md', () => {
-  expect(/On axios, .* by (\S+)\./.exec(readme)![1]).toBe(/by (\S+) with axios/.exec(performance)![1])
+  expect(/On axios, .* by (\S+)\./.exec(readme)![1]).toBe(
+    /axios with a session \| axios \| (\S+)/.exec(performance)![1],
+  )
 })
 
 test("the operators' ratios are as in performance.md", () => {

@@ -64,6 +64,7 @@ const CALLS: Record<string, Call> = {
   'KubeClient.discover': ({ kube }, o) => kube.discover(o),
   'KubeClient.kind': ({ kube }, o) => kube.kind('v1', 'Pod', o),
   'KubeClient.kindOf': ({ kube }, o) => kube.kindOf('v1', 'pods', o),
+  'KubeClient.fetch': ({ kube }, o) => kube.fetch(GET.path, { freshRead: o }),
   'KubeClient.request': ({ kube }, o) => kube.request(GET, o),
   'KubeClient.request [request]': ({ kube }, o) => kube.request({ ...GET, ...o }),
   'KubeClient.resource': ({ kube }, o) => kube.resource('v1', 'pods', o),

@@ -104,10 +104,10 @@ describe('an informer that only watches', () => {
     expect(names()).toEqual(['before', 'during'])
   })
 
-  it('does not leave with resyncMs, because the stalled cache can serve those lists', async () => {
+  it('leaves with resyncMs too, although the stalled cache can serve those lists', async () => {
     const { names, step } = await stall({ resyncMs: MINUTE_MS })
     await step(15 * MINUTE_MS, 500)
-    expect(names()).toEqual(['before'])
+    expect(names()).toEqual(['before', 'during'])
   })
 
   it('catches up with each waitForServer(), and has left after the second', async () => {

@@ -71,7 +71,7 @@ describe.each(clientNodeVersions)('client-node %s', async (_, k8s) => {
       merge: () => resource.patch('a', object, 'merge'),
       strategic: () => resource.patch('a', object, 'strategic'),
       'status.update': () => resource.status.update(object),
-      'status.patch': () => resource.status.patch('a', object),
+      ...('status' in object && { 'status.patch': () => resource.status.patch('a', object) }),
       request: () => kube.request({ method: 'POST', path, body: object }),
     }
     for (const [name, write] of Object.entries(writes)) {

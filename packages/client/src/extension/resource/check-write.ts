@@ -49,7 +49,7 @@ function isBeingWritten({ source: { apiVersion, metadata }, now }: Write): boole
 }
 
 /**
- * The refinements that the source fails, but its stored form passes. Any other failure is left to the admission webhook,
+ * The refinements that the source fails, if its stored form passes all. Any other failure is left to the admission webhook,
  * which knows whether the write has changed the value.
  */
 async function lostProblems(versions: ValidResource['versions'], write: Write): Promise<string[]> {
@@ -59,7 +59,5 @@ async function lostProblems(versions: ValidResource['versions'], write: Write): 
   const problems = (await refinementProblems({ versions }, version, { object: source })).filter(({ isSet }) => isSet)
   if (problems.length === 0) return []
   const remaining = await refinementProblems({ versions }, version, { object: await write.readBack(version) })
-  return problems
-    .filter(({ field }) => !remaining.some((other) => other.field === field))
-    .map(({ field, message }) => `${field}: ${message}`)
+  return remaining.some(({ isSet }) => isSet) ? [] : problems.map(({ field, message }) => `${field}: ${message}`)
 }

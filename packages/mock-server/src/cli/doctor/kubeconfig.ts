@@ -71,7 +71,13 @@ function merge(sources: readonly Source[], flag: string | undefined): Kubeconfig
   const owner = ownerOf('context', context)
   const isComplete = owner && ownerOf('cluster', cluster) === owner && ownerOf('user', user) === owner
   if (isComplete && cluster && !owner.isPipe) return { kubeconfig: owner.path, context }
-  return { config: { clusters: all('cluster'), users: all('user'), contexts: all('context') }, trusted: true, context }
+  const first = (kind: Kind): Entry[] =>
+    sources.flatMap((source) => entriesOf(source, kind).filter(({ name }) => ownerOf(kind, name) === source))
+  return {
+    config: { clusters: first('cluster'), users: first('user'), contexts: first('context') },
+    trusted: true,
+    context,
+  }
 }
 
 function entriesOf(source: Source, kind: Kind): Entry[] {
