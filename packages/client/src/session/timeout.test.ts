@@ -125,7 +125,7 @@ describe("a session's timeoutMs", () => {
 
   it('reports that an axios write in a queue was not applied, and names that queue', async () => {
     const { http, finish } = setUp({}, SILENT)
-    void http.patch(OBJECT)
+    http.patch(OBJECT).catch(() => {})
     const { result } = await finish(http.patch(OBJECT, undefined, { freshRead: { timeoutMs: 1000 } }))
     expect(mayHaveBeenApplied(result)).toBe(false)
     expect(result.message).toContain('waiting for an earlier write')
