@@ -67,6 +67,7 @@ export { goFloat, goNumber, goQuote } from './apimachinery/go-text.ts'
 export { LETTER_ESCAPES } from './apimachinery/escapes.ts'
 export { parseYAML, readDocuments, YAMLSyntaxError, type ParsedYAML } from './apimachinery/yaml/index.ts'
 export { scanManifestDocuments } from './apimachinery/manifest-documents.ts'
+export { contains, describeRepeat, losesData, type RepeatedKey } from './apimachinery/repeated-keys.ts'
 export {
   copyJSON,
   copyMap,

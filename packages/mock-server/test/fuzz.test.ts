@@ -453,7 +453,7 @@ const SHOWN_AFTERWARDS =
   /Unable to convert to Table as requested: includeObject|you requested PartialObjectMetadata(List)?, but the requested object is/
 
 function problemsOf(
-  given: { readonly method: string; readonly query: string },
+  given: { readonly method: string; readonly path: string; readonly query: string },
   { status }: KubeResponse,
   text: string,
   changed: boolean,
@@ -466,7 +466,9 @@ function problemsOf(
   const dry = /(^|&)dryRun=All(&|$)/.test(given.query) && given.method !== 'DELETE'
   // How an answer is to be shown is looked at when what it is about has been done: the real server's writes stay too.
   const refused = status >= 400 && !SHOWN_AFTERWARDS.test(text)
-  if (changed && (refused || reads || dry)) problems.push('has changed something')
+  // A real server allocates a Service's address before it validates the Service, which advances the revision too.
+  const mayAllocate = !reads && given.path.includes('/services')
+  if (changed && ((refused && !mayAllocate) || reads || dry)) problems.push('has changed something')
   if (status === 500 && given.method !== 'HEAD') {
     // JSON is YAML, and a long message is folded there.
     const isStatus = text.startsWith('{') || text.startsWith('apiVersion:')

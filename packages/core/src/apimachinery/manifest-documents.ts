@@ -14,12 +14,14 @@ import { readDocuments, YAMLSyntaxError } from './yaml/index.ts'
  * @throws SyntaxError or YAMLSyntaxError when the iteration reaches an invalid document
  */
 export function* scanManifestDocuments(
-  manifest: string,
+  text: string,
   onDuplicate?: (map: object, key: string, line: number) => void,
   onStart?: (line: number) => void,
 ): Generator<unknown, void> {
+  // Each of several joined files may start with a byte order mark.
+  const manifest = text.replaceAll(/^\ufeff/gm, '')
   const lineAt = lineCounter(manifest)
-  let rest = manifest.replace(/^\ufeff/, '')
+  let rest = manifest
   let jsonError: Error | undefined
   // Input that starts with `{` may be JSON or YAML, so try JSON first and fall back to YAML. Once two documents have
   // parsed as JSON, there is no fallback: the rest must be JSON too.

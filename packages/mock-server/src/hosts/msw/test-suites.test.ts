@@ -10,6 +10,7 @@ import { setupServer } from 'msw/node'
 import { Agent, fetch as undiciFetch } from 'undici'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as WsWebSocket } from 'ws'
+import { ca, startListener } from '../../../test/recording-listener.ts'
 import { startStandIn } from '../../../test/stand-in.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
 import { serve } from '../http.ts'
@@ -111,6 +112,30 @@ describe('connections opened before setupKubeServer()', () => {
     ).toContain(outcome)
     await vi.waitFor(() => undiciFetch(url, { dispatcher }))
     expect(methods).toEqual(['GET', 'GET'])
+  })
+
+  it("over HTTP/2 do not carry a handler's request to the network", async () => {
+    const listener = await startListener('h2')
+    const dispatcher = new Agent({ allowH2: true, connect: { ca } })
+    onTestFinished(() => dispatcher.destroy())
+    const send = async (path: string) => (await undiciFetch(listener.url + path, { dispatcher })).text()
+    await send('/first')
+    closing(
+      await setupKubeServer({ handlers: [http.get(`${listener.url}/handled`, () => HttpResponse.text('mocked'))] }),
+    )
+    expect(await send('/handled')).toBe('mocked')
+    expect(await send('/other')).toContain('real')
+  })
+
+  it("over HTTP/2 do not block the next test's first request after a blocked one", async () => {
+    const listener = await startListener('h2')
+    const dispatcher = new Agent({ allowH2: true, connect: { ca } })
+    onTestFinished(() => dispatcher.destroy())
+    const list = () => undiciFetch(listener.url + MAPS, { dispatcher })
+    await (await setupKubeServer()).close()
+    await expect(list()).rejects.toMatchObject({ cause: { code: 'ERR_REQUEST_BLOCKED' } })
+    closing(await setupKubeServer())
+    expect(await (await list()).json()).toMatchObject({ kind: 'ConfigMapList' })
   })
 })
 

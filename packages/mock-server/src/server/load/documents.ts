@@ -1,4 +1,13 @@
-import { decodeText, parseJSON, readDocuments, YAMLSyntaxError } from '@freshread/core/apiserver'
+import {
+  decodeText,
+  describeRepeat,
+  losesData,
+  parseJSON,
+  readDocuments,
+  type RepeatedKey,
+  scanManifestDocuments,
+  YAMLSyntaxError,
+} from '@freshread/core/apiserver'
 import { strictErrorsOf } from '../../lib/go/json.ts'
 import { RENDER_CHART } from './files.ts'
 
@@ -16,11 +25,13 @@ export interface Document {
 const NEXT_JSON = /(?<=\})[ \t]*[\r\n]\s*(?=\{)/
 const TEMPLATE_ACTION = /\{\{-?\s*(?:[.$]\w|\/\*|(?:if|range|with|include|template|define|toYaml)\b)/
 
+const JSON_HINT = 'check for comments, trailing commas and a missing end'
+
 /** Hints for common causes of a syntax error. The parser's messages, which match Go's, do not name these causes. */
 const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
   [TEMPLATE_ACTION, `this looks like a template: ${RENDER_CHART}`],
   [/^```/m, 'remove the Markdown code fence'],
-  [/^\s*(\/\/|\{\s*")/, 'if this is JSON, check for comments, trailing commas and a missing end'],
+  [/^\s*(\/\/|\{\s*")/, `if this is JSON, ${JSON_HINT}`],
   [/: +\*{2,}\s*$/m, "put quotes around a redacted value, as in '***'"],
   [/^ *\t/m, 'indent YAML with spaces, not tabs'],
   [/\u00a0/, 'the text contains a no-break space (U+00A0)'],
@@ -30,19 +41,45 @@ const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
  * Parses a YAML or JSON stream. If the input is bytes from a file, syntax errors do not quote the file, because it may
  * contain secrets.
  *
- * @param type kubectl adds a missing final newline to a manifest, but not to a kubeconfig. A block scalar includes it
+ * @param type kubectl has a reader for each. For example, it adds a missing final newline only to a manifest
  */
 export function parseDocuments(input: string | Uint8Array, type: 'manifest' | 'kubeconfig'): Document[] {
   const text = typeof input === 'string' ? input : decodeText(input)
-  const yaml = type === 'manifest' && !text.endsWith('\n') ? `${text}\n` : text
   try {
-    return parseJSONStream(text) ?? [...readDocuments(yaml, false, { allowOverrides: true })]
+    const json = parseJSONStream(text)
+    if (type === 'kubeconfig') return json ?? [...readDocuments(text, false, { allowOverrides: true })]
+    if (json?.every(({ duplicates }) => duplicates.length === 0)) return json
+    const documents = readManifest(text, typeof input === 'string')
+    // JSON's messages give the whole path of a repeated key.
+    return json ?? documents
   } catch (cause) {
+    // V8's message for invalid JSON quotes the text.
+    if (cause instanceof SyntaxError && !(cause instanceof YAMLSyntaxError))
+      throw new TypeError(`invalid JSON; ${JSON_HINT}`)
     if (!(cause instanceof YAMLSyntaxError)) throw cause
     const message = typeof input === 'string' ? cause.message : withoutContents(cause.message)
     const hint = HINTS.find(([pattern]) => pattern.test(text))?.[1]
     throw new TypeError(hint === undefined ? message : `${message}; ${hint}`, { cause })
   }
+}
+
+/** Reads a manifest as the client's `apply` does. A repeated key is an error only if it loses data. */
+function readManifest(text: string, mayQuote: boolean): Document[] {
+  const documents: Document[] = []
+  let repeats: RepeatedKey[] = []
+  const onRepeat = (map: object, key: string, line: number): unknown =>
+    repeats.push({ map, key, line, earlier: Reflect.get(map, key) })
+  for (const value of scanManifestDocuments(text, onRepeat)) {
+    const lossy = repeats.find(losesData)
+    if (lossy)
+      throw new TypeError(
+        describeRepeat(lossy, mayQuote || !/Secret/.test(text) ? JSON.stringify(lossy.key) : undefined),
+      )
+    const duplicates = repeats.map(({ key, line }) => `line ${line}: key ${JSON.stringify(key)} already set in map`)
+    documents.push({ value, duplicates })
+    repeats = []
+  }
+  return documents
 }
 
 function withoutContents(message: string): string {

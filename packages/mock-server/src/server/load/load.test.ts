@@ -375,3 +375,33 @@ describe('problems', () => {
     expect((await kube.fetch('/_freshread/load?strict=true', init)).status).toBe(400)
   })
 })
+
+describe('reads a file as kube.apply does', () => {
+  const BOM = '\ufeff'
+
+  test.each([
+    ['a string', (text: string) => text],
+    ['bytes', (text: string) => new TextEncoder().encode(text)],
+  ])('refuses %s with a missing ---, and loads nothing', async (_, as) => {
+    await expect(kube.load(as(configMap('a') + configMap('b')))).rejects.toThrow(
+      /line 6 repeats the key "metadata"; separate documents with "---"/,
+    )
+    expect((await kube.dump('configmaps')).map(({ metadata }) => metadata.name)).not.toContain('b')
+  })
+
+  test('refuses JSON in which a repeated key loses data, also in an array', async () => {
+    const json = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"a":"1"},"data":{"b":"2"}}'
+    for (const text of [json, `[${json}]`]) await expect(kube.load(text)).rejects.toThrow('repeats the key "data"')
+  })
+
+  test.each([
+    `${BOM}${configMap('a')}---\n${BOM}${configMap('b')}`,
+    `${BOM}${configMap('a')}---\r\n${BOM}${configMap('b')}`.replaceAll(/(?<!\r)\n/g, '\r\n'),
+    `${BOM}---\n${configMap('a')}${BOM}---\n${configMap('b')}`,
+    ['a', 'b']
+      .map((name) => BOM + JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))
+      .join('\n'),
+  ])('accepts joined files with byte order marks (%#)', async (text) => {
+    expect(await namesOf(text)).toEqual(['a', 'b'])
+  })
+})

@@ -1,5 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { describe, expect, it } from 'vitest'
+import { createKubeServer } from '../../../server/kube-server.ts'
+import { eventFromStorage, eventToStorage } from './event.ts'
 import { autoscalerFromV2, autoscalerToV2 } from './horizontal-pod-autoscaler.ts'
 
 const scaleTargetRef = { kind: 'Deployment', name: 'd', apiVersion: 'apps/v1' }
@@ -66,4 +68,39 @@ describe('autoscaler conversion', () => {
     )
     expect(autoscalerToV2(v1)).toEqual(v2([cpu], { behavior }))
   })
+})
+
+it.each([autoscalerToV2, autoscalerFromV2, eventToStorage, eventFromStorage])(
+  '%o accepts a partial object',
+  (convert) => {
+    for (const part of [
+      {},
+      { metadata: {} },
+      { spec: {} },
+      { status: {} },
+      { metadata: null, spec: null, status: null },
+    ])
+      expect(convert(part as KubeObject).apiVersion).toMatch(/v[12]$/)
+  },
+)
+
+it('an autoscaler with a label is applied in v1 and then in v2', async () => {
+  await using kube = createKubeServer()
+  const apply = (version: string, fieldManager: string) =>
+    kube.fetch(
+      `/apis/autoscaling/${version}/namespaces/default/horizontalpodautoscalers/a?fieldManager=${fieldManager}`,
+      {
+        method: 'PATCH',
+        headers: { 'content-type': 'application/apply-patch+yaml' },
+        body: JSON.stringify({
+          apiVersion: `autoscaling/${version}`,
+          kind: 'HorizontalPodAutoscaler',
+          metadata: { name: 'a', labels: { app: 'a' } },
+          spec: { scaleTargetRef, maxReplicas: 3 },
+        }),
+      },
+    )
+  expect((await apply('v1', 'test')).status).toBe(201)
+  expect((await apply('v2', 'test')).status).toBe(200)
+  expect((await apply('v1', 'other')).status).toBe(200)
 })

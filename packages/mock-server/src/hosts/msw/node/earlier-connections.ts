@@ -4,6 +4,7 @@ import { subscribeAll } from '../../diagnostics.ts'
 import { BlockedError } from '../blocked-error.ts'
 import { isForLocalApplication } from './local-applications.ts'
 import { connectOptionsOf } from './node-internals.ts'
+import { isRetired, retireSession } from './retired-sessions.ts'
 import { isTracked } from './sockets.ts'
 import { withoutQuery } from '../../without-query.ts'
 
@@ -38,12 +39,11 @@ export function captureEarlierConnections(matches: (url: URL) => boolean): () =>
       matches(url) && !isForLocalApplication(url, { host: socket.remoteAddress, port: socket.remotePort })
     // Reroute protocol upgrades and Unix sockets only if the request is for a cluster. A Unix socket has no remote port.
     if (!isForCluster && (socket.remotePort === undefined || request.upgrade)) return
-    if (!isHttp2) reroute(socket, new URL(request.origin))
-    else if (isForCluster) {
-      // MSW cannot intercept HTTP/2, so fail the request rather than let it reach a real cluster.
-      const reason = 'its HTTP/2 connection was opened before setupKubeServer(). Create the client after the set-up.'
-      socket.destroy(new BlockedError(`Blocked ${request.method} ${withoutQuery(url)}: ${reason}`))
-    }
+    if (!isHttp2) return reroute(socket, new URL(request.origin))
+    if (!isForCluster || isRetired(socket)) return retireSession(socket)
+    // MSW cannot intercept HTTP/2, so fail the request rather than let it reach a real cluster.
+    const reason = 'its HTTP/2 connection was opened before setupKubeServer(). Create the client after the set-up.'
+    socket.destroy(new BlockedError(`Blocked ${request.method} ${withoutQuery(url)}: ${reason}`))
   }
   return subscribeAll({ 'undici:client:sendHeaders': onSendHeaders, 'freshread:http2:sendHeaders': onSendHeaders })
 }

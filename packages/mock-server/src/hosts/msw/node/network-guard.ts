@@ -7,6 +7,7 @@
  */
 import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2'
 import type { Socket } from 'node:net'
+import { subscribeAll } from '../../diagnostics.ts'
 import { withoutQuery } from '../../without-query.ts'
 import { isAllowedCluster } from '../allowed-clusters.ts'
 import { BlockedError } from '../blocked-error.ts'
@@ -18,6 +19,7 @@ import { connectOptionsOf, hostOf, originOfSession, socketOfSession, vetoWrites 
 import { OutgoingRequests } from './outgoing-requests.ts'
 import { isOwnServer } from './own-servers.ts'
 import { headerOf } from './request-heads.ts'
+import { retireSession } from './retired-sessions.ts'
 
 interface Outgoing {
   readonly method: string
@@ -25,9 +27,15 @@ interface Outgoing {
   /** The Host header, or `:authority`. */
   readonly host: string | undefined
   readonly accept: string | undefined
-  readonly socket: Socket
+  /** It is missing if the client could not connect. */
+  readonly socket?: Socket
   /** The origin that an HTTP/2 session was opened for. Its socket has no address while it connects. */
   readonly origin?: string
+}
+
+interface FailedRequest {
+  readonly request: { readonly method: string; readonly origin: string; readonly path: string }
+  readonly error: NodeJS.ErrnoException
 }
 
 /** Every copy of this module shares one guard, as it shares the addresses. See guarded-addresses.ts. */
@@ -53,6 +61,7 @@ export function guardNetwork(): SharedGuard {
   if (!isInstalled) {
     guardHttp1(shared)
     guardHttp2(shared)
+    guardUnknownHosts(shared)
   }
   return shared
 }
@@ -105,9 +114,24 @@ function guardHttp2(guard: SharedGuard): void {
         origin: originOfSession(this),
       })
     if (!error) return request.apply(this, args)
+    // Otherwise the next test's first request would be blocked too.
+    retireSession(socket)
     // A stream of the real session would send its headers before its reset, and not every client survives a throw.
     return withUnconnectedSession((session) => request.apply(session, args).destroy(error))
   }
+}
+
+/**
+ * A request for an address that does not exist, such as `cluster.test`, is never written. A session would take the
+ * failure for an outage, and wait for a minute. undici announces its error before it reports that to the caller.
+ */
+function guardUnknownHosts(guard: SharedGuard): void {
+  function onError({ request: { method, origin, path }, error }: FailedRequest): void {
+    if (error.syscall !== 'getaddrinfo') return
+    const blocked = guard.refusalOf({ method, target: path, origin, host: undefined, accept: undefined })
+    if (blocked) Object.assign(error, blocked, { message: blocked.message, stack: blocked.stack })
+  }
+  subscribeAll({ 'undici:request:error': onError })
 }
 
 function withUnconnectedSession<T>(use: (session: ClientHttp2Session) => T): T {
@@ -128,11 +152,12 @@ function refusalOf(request: Outgoing): Error | undefined {
   const urls = urlsOf(request)
   if (takePermit(guard, request.method, urls)) return undefined
   const url = urls.find(isGuardedResource)
-  if (url === undefined || urls.some(isAllowedCluster) || isForOwnServer(urls, request.socket)) return undefined
+  if (url === undefined || urls.some(isAllowedCluster) || (request.socket && isForOwnServer(urls, request.socket)))
+    return undefined
   return new BlockedError(
     `Blocked ${request.method} ${withoutQuery(url)}: no mock server handled it, so it could reach a real cluster. ` +
       'Send it while the mock server runs, and to its baseUrl. MSW misses HTTP/2 and malformed requests, and ' +
-      'kubeHandlers() also misses undici, which @kubernetes/client-node uses; use setupKubeServer() or serve() there. ' +
+      'kubeHandlers() also misses undici, which @kubernetes/client-node uses; use the vitest fixture, setupKubeServer() or serve() there. ' +
       `To use that server on purpose, start the tests with FRESHREAD_ALLOW_CLUSTERS=${url.origin}.`,
   )
 }
@@ -141,6 +166,7 @@ function refusalOf(request: Outgoing): Error | undefined {
 function urlsOf({ target, host, socket, origin }: Outgoing): URL[] {
   // The global class can be a simulated DOM's.
   const { URL } = process.getBuiltinModule('node:url')
+  if (!socket) return [new URL(target, origin)]
   const scheme = isEncrypted(socket) ? 'https' : 'http'
   const port = socket.remotePort ?? connectOptionsOf(socket).port
   const peers = [hostOf(socket), socket.remoteAddress].map(

@@ -1,8 +1,5 @@
 // The last of two equal keys wins, as in kubectl. Charts often repeat a label or a whole block, so a repeated key is an
 // error only if it loses data.
-import { quoted } from '../../lib/log-text.ts'
-import { isRecord } from '../../lib/validate.ts'
-import { mentionsSecret } from '../../protocol/redaction.ts'
 
 /** A key that occurs again in the same map. */
 export interface RepeatedKey {
@@ -21,11 +18,14 @@ export function losesData({ map, key, earlier }: RepeatedKey): boolean {
   return (hasContents || isKindOfObject) && !contains(Reflect.get(map, key), earlier)
 }
 
-/** Describes a repeated key of `text`, and its remedy. */
-export function describeRepeat({ key, line }: RepeatedKey, text: string): string {
+/**
+ * Describes a repeated key, and its remedy.
+ *
+ * @param quotedKey omit it for a Secret, whose value can turn into keys if it is indented wrongly
+ */
+export function describeRepeat({ key, line }: RepeatedKey, quotedKey: string | undefined): string {
   const remedy = /^(apiVersion|kind|metadata|items)$/.test(key) ? 'separate documents with "---"' : 'merge the two'
-  // A Secret's value can turn into keys if it is indented wrongly.
-  return `line ${line} repeats ${mentionsSecret(text) ? 'a key' : `the key ${quoted(key)}`}; ${remedy}, or remove one`
+  return `line ${line} repeats ${quotedKey ? `the key ${quotedKey}` : 'a key'}; ${remedy}, or remove one`
 }
 
 /** Whether `whole` has every field and list item of `part`, with the same value. */
@@ -37,9 +37,10 @@ export function contains(whole: unknown, part: unknown): boolean {
     for (const item of whole) if (found < part.length && contains(item, part[found])) found++
     return found === part.length
   }
-  if (isRecord(part)) {
-    return isRecord(whole) && Object.entries(part).every(([key, value]) => contains(Reflect.get(whole, key), value))
+  if (typeof part === 'object' && part !== null) {
+    if (typeof whole !== 'object' || whole === null || Array.isArray(whole)) return false
+    return Object.entries(part).every(([key, value]) => contains(Reflect.get(whole, key), value))
   }
-  // Only the values that remain in the document have been converted from bigints.
-  return (part ?? null) === null || whole === (typeof part === 'bigint' ? Number(part) : part)
+  // A caller may have converted the bigints that remain in the document.
+  return (part ?? null) === null || whole === part || (typeof part === 'bigint' && whole === Number(part))
 }
