@@ -1,5 +1,5 @@
 import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
-import defaultPolicy from '../../../data/rbac-policy.json' with { type: 'json' }
+import { defaultPolicy } from '../../apiserver/authorization/default-policy.ts'
 import { ruleAllows, type PolicyRule } from '../../apiserver/authorization/policy-rule.ts'
 import { PROBE_NAME, permissionsOf, type Permission } from './implied-permissions.ts'
 import { accessOf } from './entry.ts'
@@ -134,12 +134,7 @@ const quotedList = (values: readonly string[]): string => sortedUnique(values.ma
 
 /** The rules that the default ClusterRoleBindings give to all authenticated users. */
 function rulesForEveryone(): readonly PolicyRule[] {
-  const objects: readonly {
-    readonly metadata: { readonly name: string }
-    readonly subjects?: readonly { readonly name: string }[]
-    readonly roleRef?: { readonly name: string }
-    readonly rules?: readonly PolicyRule[] | null
-  }[] = defaultPolicy
+  const objects = defaultPolicy()
   const bindings = objects.filter(({ subjects }) => subjects?.some(({ name }) => name === 'system:authenticated'))
   const names = new Set(bindings.map(({ roleRef }) => roleRef?.name))
   return objects.flatMap(({ metadata, rules }) => (names.has(metadata.name) && rules) || [])

@@ -1,11 +1,11 @@
 import type { Clock, KubeObject } from '@freshread/core'
 import { deepEqual } from '@freshread/core/apiserver'
-import data from '../../../data/rbac-policy.json' with { type: 'json' }
+import { defaultPolicy } from '../../apiserver/authorization/default-policy.ts'
 import type { Identifiers } from '../../apiserver/resources/identifiers.ts'
 import { newObjects } from '../../apiserver/resources/bootstrap.ts'
 import { AGGREGATION_MANAGER, aggregatedRules } from './cluster-role-aggregation.ts'
 
-const policyObjects = newObjects(() => data)
+const policyObjects = newObjects(defaultPolicy)
 
 /**
  * The roles and bindings that every cluster has (`plugin/pkg/auth/authorizer/rbac/bootstrappolicy`).

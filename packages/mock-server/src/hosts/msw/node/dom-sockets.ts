@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { WebSocket as NodeWebSocket } from 'ws'
+import { createRequire } from 'node:module'
+import type * as Ws from 'ws'
 import { toHttpUrl } from '../../websocket.ts'
 import { isRealWebSocket } from '../socket-guard.ts'
 import { replaceGlobal } from './globals.ts'
@@ -49,7 +50,9 @@ function isNodeOptions(value: unknown): value is NodeOptions {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function openSocket(url: string | URL, { protocols, headers }: NodeOptions): NodeWebSocket {
+function openSocket(url: string | URL, { protocols, headers }: NodeOptions): Ws.WebSocket {
+  // Few test files need this package, and loading it is slow.
+  const { WebSocket: NodeWebSocket } = createRequire(import.meta.url)('ws') as typeof Ws
   const socket = new NodeWebSocket(String(url), protocols, { headers: { origin: location.origin, ...headers } })
   // A standard socket does not throw if it has no listener for errors.
   socket.on('error', () => undefined)
