@@ -1,8 +1,6 @@
-import { base64Decode, base64Encode } from '@bufbuild/protobuf/wire'
-
 /** Decodes standard base64 as Go does: line breaks are skipped and padding is required. Throws with Go's error message. */
 export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
-  return base64Decode(checkedLine(text))
+  return decoded(text).bytes
 }
 
 /**
@@ -10,21 +8,25 @@ export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
  * again. Throws like {@link decodeBase64}.
  */
 export function normalizeBase64(text: string): string {
-  const line = checkedLine(text)
-  // Only the last group of four characters can have unused bits, which are zero in the canonical form. Re-encoding that
-  // group is therefore enough.
-  const tail = base64Encode(base64Decode(line.slice(-4)))
-  return line.endsWith(tail) ? line : line.slice(0, -4) + tail
+  return decoded(text).canonical
 }
 
 const withoutLineBreaks = (text: string): string => text.replaceAll('\r', '').replaceAll('\n', '')
 
-/** Returns the text without line breaks. Unlike Go, the library would accept spaces, base64url and missing padding. */
-function checkedLine(text: string): string {
-  const line = withoutLineBreaks(text)
-  if (line.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(line)) return line
-  throw new Error(`illegal base64 data at input byte ${errorOffset(text)}`)
+function decoded(text: string): { bytes: Uint8Array<ArrayBuffer>; canonical: string } {
+  let cause: unknown
+  try {
+    const bytes = Uint8Array.fromBase64(text)
+    const canonical = bytes.toBase64()
+    // Unlike Go, the platform accepts spaces and missing padding. The comparison is much faster than the pattern.
+    if (canonical === text || isPadded(withoutLineBreaks(text))) return { bytes, canonical }
+  } catch (error) {
+    cause = error
+  }
+  throw new Error(`illegal base64 data at input byte ${errorOffset(text)}`, { cause })
 }
+
+const isPadded = (line: string): boolean => line.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(line)
 
 /** Returns the byte offset that Go's error message reports for invalid base64 (`encoding/base64: decodeQuantum`). */
 function errorOffset(text: string): number {

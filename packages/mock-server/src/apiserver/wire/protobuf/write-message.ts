@@ -1,5 +1,5 @@
 import { compareUtf8 } from '@freshread/core/apiserver'
-import { base64Decode, WireType, type BinaryWriter } from '@bufbuild/protobuf/wire'
+import { WireType, type BinaryWriter } from '@bufbuild/protobuf/wire'
 import { customTypes, unions } from './custom-types.ts'
 import { messageFields, type MessageField } from './message-types.ts'
 import type { JsonObject } from '../../../lib/go/json-object.ts'
@@ -67,7 +67,8 @@ const scalars: Readonly<Record<string, FieldWriter>> = {
   int32: (writer, number, value) => writer.tag(number, WireType.Varint).int32(Number(value)),
   int64: (writer, number, value) => writer.tag(number, WireType.Varint).int64(value as number | bigint),
   float64: (writer, number, value) => writer.tag(number, WireType.Bit64).double(Number(value)),
-  bytes: (writer, number, value) => writer.tag(number, WireType.LengthDelimited).bytes(base64Decode(String(value))),
+  bytes: (writer, number, value) =>
+    writer.tag(number, WireType.LengthDelimited).bytes(Uint8Array.fromBase64(String(value))),
 }
 
 function writerOf(type: string): FieldWriter {
