@@ -17,7 +17,7 @@ export async function showTwoSaves(stage: Stage): Promise<void> {
       const { data } = await http.get<V1Scale>(SCALE)
       return `${succeeded} of 2 saves succeeded, replicas: ${data.spec?.replicas}`
     }
-    control.failNext({ status: 429, retryAfterSeconds: 1 })
+    control.failNext({ status: 429 })
     await timeline.ask(client, 'PATCH replicas: 4, then replicas: 5', saveTwice, String)
   }
 }
