@@ -1,6 +1,7 @@
 import {
   decodeText,
   describeRepeat,
+  goQuote,
   losesData,
   parseJSON,
   readDocuments,
@@ -54,9 +55,8 @@ export function parseDocuments(input: string | Uint8Array, type: 'manifest' | 'k
     return json ?? documents
   } catch (cause) {
     // V8's message for invalid JSON quotes the text.
-    if (cause instanceof SyntaxError && !(cause instanceof YAMLSyntaxError))
-      throw new TypeError(`invalid JSON; ${JSON_HINT}`)
-    if (!(cause instanceof YAMLSyntaxError)) throw cause
+    if (!(cause instanceof YAMLSyntaxError))
+      throw (cause as Error).name === 'SyntaxError' ? new TypeError(`invalid JSON; ${JSON_HINT}`) : cause
     const message = typeof input === 'string' ? cause.message : withoutContents(cause.message)
     const hint = HINTS.find(([pattern]) => pattern.test(text))?.[1]
     throw new TypeError(hint === undefined ? message : `${message}; ${hint}`, { cause })
@@ -75,7 +75,7 @@ function readManifest(text: string, mayQuote: boolean): Document[] {
       throw new TypeError(
         describeRepeat(lossy, mayQuote || !/Secret/.test(text) ? JSON.stringify(lossy.key) : undefined),
       )
-    const duplicates = repeats.map(({ key, line }) => `line ${line}: key ${JSON.stringify(key)} already set in map`)
+    const duplicates = repeats.map(({ key, line }) => `line ${line}: key ${goQuote(key)} already set in map`)
     documents.push({ value, duplicates })
     repeats = []
   }
