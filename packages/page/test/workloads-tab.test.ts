@@ -1,8 +1,11 @@
 // The Workloads tab, in Chromium.
+import type { ContainerContext } from '@freshread/mock-server'
 import { describe, expect, it } from 'vitest'
+import { allowWarning } from '../../../test/setup/warnings.ts'
+import { pod } from '../../../test/support/objects.ts'
 import { openDashboard, POLL, setUpBrowser } from './dashboard.ts'
 import { crashingDeployment, DEMO_WORKLOADS, demoWorkloads, workload } from './demo-workloads.ts'
-import { answerQuestions, openWorkloads } from './editing.ts'
+import { answerQuestions, type Editing, openWorkloads } from './editing.ts'
 import { LONG_NAME, startKind } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -53,6 +56,82 @@ describe.skipIf(!hasBrowser)('workloads', () => {
       await button('Close the object').click()
     },
   )
+
+  /** Has rolled three healthy replicas to an image that cannot be pulled, in the second of two containers. */
+  async function openBrokenRollout(): Promise<Editing> {
+    const shop = (image: string): object => {
+      const proxy = { name: 'proxy', image: 'busybox', command: ['sh', '-c', 'echo all is well; sleep 3600'] }
+      const spec = { containers: [proxy, { name: 'main', image }] }
+      return workload('Deployment', 'shop', { replicas: 3, template: { metadata: { labels: { app: 'shop' } }, spec } })
+    }
+    const editing = await openWorkloads([shop('payments:1.0')])
+    allowWarning(/is stuck/)
+    await editing.server.load(shop('payments:2.0'))
+    await editing.row('shop').getByText('ImagePull').waitFor()
+    return editing
+  }
+
+  it('shows the log of the pod and container that the row names', async () => {
+    const { page, button, row, openObject } = await openBrokenRollout()
+    const [, name] = /(shop-\S+): container main/.exec((await row('shop').textContent())!)!
+    await openObject('shop')
+    await button('Logs').click()
+    await page.getByText(/has not started.*container main is waiting/).waitFor()
+    expect(await page.getByRole('combobox', { name: 'Pod' }).inputValue()).toBe(name)
+    expect(await page.getByRole('combobox', { name: 'Container' }).inputValue()).toBe('main')
+  })
+
+  it.each(['Workloads', 'Objects'])("adds the warnings of a Deployment's pods to its Events in %s", async (tab) => {
+    const { page, server, button, openObject, openTab, select } = await openBrokenRollout()
+    await server.load(workload('Deployment', 'other', {}, { image: 'payments:2.0' }))
+    await server.cluster.settled()
+    await openTab(tab)
+    if (tab === 'Objects') await select('deployments.apps')
+    await openObject('shop')
+    await button('Events').click()
+    const events = page.getByRole('list', { name: 'Events' }).getByRole('listitem')
+    await events
+      .filter({ hasText: /Warning.*Pod shop-.*Failed to pull image/ })
+      .first()
+      .waitFor()
+    expect(await events.filter({ hasText: 'ScalingReplicaSet' }).count()).toBeGreaterThan(0)
+    expect(await events.filter({ hasText: /Pod other-|Normal.*Pod shop-/ }).count()).toBe(0)
+  })
+
+  it('keeps a container without a probe marked between its crashes', async () => {
+    const { page, server, row } = await openWorkloads([workload('Deployment', 'calm')])
+    allowWarning(/is stuck/)
+    let crash = (): void => {}
+    const run = ({ untilStopped }: ContainerContext): Promise<number | void> =>
+      Promise.race([untilStopped(), new Promise<number>((resolve) => (crash = () => resolve(1)))])
+    await server.cluster.registerImage('flaky:1.8', run)
+    await server.load(workload('Deployment', 'flaky'))
+    await row('flaky').getByText('healthy').waitFor()
+    for (const restarts of [1, 2]) {
+      crash()
+      await expect
+        .poll(() => row('flaky').textContent(), POLL)
+        .toMatch(new RegExp(`1/1unstable.*container app is running \\(restarts: ${restarts}, last exited with code 1`))
+    }
+    expect(await page.locator('.count').textContent()).toContain('1 unstable')
+    expect(await page.getByRole('row').nth(1).textContent()).toContain('flaky')
+  })
+
+  it('counts the pods of a Job without completions against its parallelism', async () => {
+    const { row } = await openWorkloads([
+      workload('Job', 'queue', { parallelism: 3 }, { image: 'busybox', command: ['true'] }),
+    ])
+    await row('queue').getByText('complete').waitFor()
+    expect(await row('queue').locator('.ready').textContent()).toBe('3/3')
+  })
+
+  it('says why an unschedulable pod has no log', async () => {
+    const { page, button, openObject } = await openWorkloads([pod('picky', { nodeSelector: { disk: 'ssd' } })])
+    await openObject('picky')
+    await button('Logs').click()
+    await page.getByText(/has not started.*Unschedulable: 0\/2 nodes/).waitFor()
+    expect(await page.getByText('wrote nothing').count()).toBe(0)
+  })
 
   it("offers the log of each of a healthy workload's pods", async () => {
     const { url } = await startKind(demoWorkloads('postgres'))

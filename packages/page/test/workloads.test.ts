@@ -12,7 +12,8 @@ async function start(objects: readonly object[]) {
   onTestFinished(() => server.close())
   await server.load(objects)
   await server.cluster.settled()
-  const rows = async () => (await loadWorkloads(new Cluster((path, init) => server.fetch(path, init)))).rows
+  const rows = async () =>
+    (await loadWorkloads(new Cluster((path, init) => server.fetch(path, init)), clock.now())).rows
   const row = async (name: string) => (await rows()).find(({ root }) => root.object.metadata.name === name)
   return { server, clock, rows, row }
 }
@@ -51,7 +52,7 @@ test('lists failing workloads first and kube-system last, without their dependen
 })
 
 test.each([
-  ['a crash loop', [workload('Deployment', 'a', {}, crashing)], 'failing', /^Pod a-.*exited with code 3/],
+  ['a crash loop', [workload('Deployment', 'a', {}, crashing)], 'failing', /^Pod default\/a-.*exited with code 3/],
   ['an unschedulable pod', [pod('a', { nodeSelector: { disk: 'ssd' } })], 'failing', /^Unschedulable: 0\/2 nodes/],
   ['a Deployment over quota', [noPods, workload('Deployment', 'a')], 'failing', /exceeded quota/],
   ['a StatefulSet over quota', [noPods, workload('StatefulSet', 'a')], 'failing', /exceeded quota/],
@@ -111,4 +112,28 @@ test('a workload names the finalizer that blocks its deletion', async () => {
   const { server, row } = await start([{ ...workload('Deployment', 'a'), metadata }])
   await server.fetch('/apis/apps/v1/namespaces/default/deployments/a', { method: 'DELETE' })
   expect(await row('a')).toMatchObject({ reason: 'Terminating, blocked by the finalizer example.com/backup' })
+})
+
+test('a workload is unstable for ten minutes after a restart, and then keeps its count', async () => {
+  const { server, clock, row } = await start([])
+  let runs = 0
+  await server.cluster.registerImage('a:1.8', async ({ untilStopped }) => (runs++ === 0 ? 1 : untilStopped()))
+  await server.load(workload('Deployment', 'a'))
+  const reason: unknown = expect.stringMatching(/container app is running \(restarts: 1, last exited with code 1\)$/)
+  for (const [ms, state] of [
+    [60_000, 'unstable'],
+    [600_000, 'healthy'],
+  ] as const) {
+    await server.cluster.settled()
+    await clock.step(ms)
+    await server.cluster.settled()
+    expect(await row('a')).toMatchObject({ state, ready: '1/1', reason })
+  }
+})
+
+test("a workload's cause needs no read that waits for a frozen cache", async () => {
+  const { server, row } = await start([workload('Deployment', 'a', {}, { image: 'payments:2.0' })])
+  server.control.freeze()
+  await server.load(pod('later'))
+  expect(await row('a')).toMatchObject({ state: 'failing', reason: expect.stringMatching(/ImagePull/) })
 })

@@ -4,12 +4,22 @@ import { messageOf, pause } from '@freshread/core/apiserver'
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
+import { containerNames } from '../../../client/src/workloads/default-container.ts'
+import { isUnstarted } from '../../../client/src/workloads/status/container-status.ts'
+import { podProblem } from '../../../client/src/workloads/status/pod-problem.ts'
 import { usePage } from '../page.ts'
-import { containerStatusesOf, crashedContainer, lastExitCode } from './crashed-container.ts'
 import type { Named } from './resources.ts'
+import { lastExitCode, suspectContainer } from './suspect-container.ts'
 
 const TAIL_LINES = 1000
 const POLL_MS = 1000
+
+interface Log {
+  readonly text?: string
+  readonly error?: string
+  /** The state of a pod whose container has not started, and so has no log. */
+  readonly obstacle?: string
+}
 
 /** The end of a container's log. Polling follows restarts, and holds none of the browser's six connections. */
 export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): JSX.Element {
@@ -18,26 +28,23 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
   const pod = useSignal<Pod | undefined>(undefined)
   const selected = useSignal<string | undefined>(undefined)
   const previous = useSignal(false)
-  const log = useSignal<{ readonly text?: string; readonly error?: string }>({})
+  const log = useSignal<Log>({})
 
-  const shownContainer = (): string | undefined =>
-    selected.value ?? (pod.value && (crashedContainer(pod.value) ?? containersOf(pod.value)[0]))
-  const read = async (signal: AbortSignal): Promise<string> => {
+  const shownContainer = (): string | undefined => selected.value ?? (pod.value && suspectContainer(pod.value))
+  const read = async (signal: AbortSignal): Promise<Log> => {
     pod.value = (await (await cluster.unseen(path, { signal })).json()) as Pod
+    if (isUnstarted(pod.value, shownContainer())) return { obstacle: podProblem(pod.value).text }
     const query = new URLSearchParams({
       container: shownContainer() ?? '',
       previous: String(previous.value),
       // The extra line shows whether the log is longer.
       tailLines: String(TAIL_LINES + 1),
     })
-    return (await cluster.unseen(`${path}/log?${query}`, { signal })).text()
+    return { text: await (await cluster.unseen(`${path}/log?${query}`, { signal })).text() }
   }
   const poll = async (signal: AbortSignal): Promise<void> => {
     while (!signal.aborted) {
-      const result = await read(signal).then(
-        (text) => ({ text }),
-        (error: unknown) => ({ error: messageOf(error) }),
-      )
+      const result = await read(signal).catch((error: unknown) => ({ error: messageOf(error) }))
       if (signal.aborted) return
       log.value = result
       await pause(systemClock, POLL_MS, signal)
@@ -49,11 +56,10 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
     return () => closed.abort()
   }, [path, selected.value, previous.value])
 
-  const { text, error } = log.value
+  const { text, error, obstacle } = log.value
   const lines = text?.split(/(?<=\n)/) ?? []
   const container = shownContainer()
-  const status = pod.value && containerStatusesOf(pod.value).find(({ name }) => name === container)
-  const exitCode = status && lastExitCode(status)
+  const exitCode = pod.value && lastExitCode(pod.value, container)
   return (
     <>
       <div class="views">
@@ -62,7 +68,7 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
           value={container}
           onChange={(event) => (selected.value = event.currentTarget.value)}
         >
-          {(pod.value ? containersOf(pod.value) : []).map((name) => (
+          {(pod.value ? containerNames(pod.value) : []).map((name) => (
             <option key={name}>{name}</option>
           ))}
         </select>
@@ -72,6 +78,7 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
       </div>
       {exitCode !== undefined && <p>This container last exited with code {exitCode}.</p>}
       {error && <p class="bad">{error}</p>}
+      {obstacle && <p>This container has not started, so it has no log. The pod's state: {obstacle}</p>}
       {text === '' && <p class="weak">The container wrote nothing to its log.</p>}
       {lines.length > TAIL_LINES && (
         <p class="notice">
@@ -86,9 +93,4 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
       )}
     </>
   )
-}
-
-function containersOf({ spec }: Pod): string[] {
-  const { containers = [], initContainers = [], ephemeralContainers = [] } = spec ?? {}
-  return [...containers, ...initContainers, ...ephemeralContainers].map(({ name }) => name)
 }

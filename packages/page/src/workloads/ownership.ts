@@ -1,3 +1,4 @@
+import type { KubeObject } from '@freshread/client'
 import type { ObjectMeta } from '@freshread/client/types'
 import { listedResource, type ListedResource } from '../objects/resources.ts'
 
@@ -40,4 +41,21 @@ export function groupByOwner(members: readonly Member[]): readonly Workload[] {
 
 function rankOf({ resource }: Member): number {
   return WORKLOAD_RESOURCES.indexOf(resource)
+}
+
+/** The members that an object controls, directly or through one other member, as a Deployment controls its pods. */
+export function dependentsOf(owner: KubeObject, members: readonly Member[]): readonly Member[] {
+  const controlledBy = (owners: readonly KubeObject[]): Member[] => {
+    const uids = new Set(owners.map(({ metadata }) => metadata!.uid))
+    return members.filter(({ object }) =>
+      object.metadata.ownerReferences?.some(({ uid, controller }) => controller && uids.has(uid)),
+    )
+  }
+  const direct = controlledBy([owner])
+  return [...direct, ...controlledBy(direct.map(({ object }) => object))]
+}
+
+/** A workload's pods, or the workload itself if it is a pod. */
+export function podsOf({ root, dependents }: Workload): readonly Member[] {
+  return [root, ...dependents].filter(({ resource }) => resource.kind === 'Pod')
 }

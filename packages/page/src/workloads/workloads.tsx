@@ -1,18 +1,20 @@
+import type { Pod } from '@freshread/client/types'
 import { signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { StaleMark, StaleNotice } from '../caches/stale.tsx'
 import { Draft } from '../objects/draft.ts'
 import { Manifest } from '../objects/manifest.tsx'
 import { namedOf } from '../objects/resources.ts'
+import { lastExitCode, suspectContainer } from '../objects/suspect-container.ts'
 import { UnsavedDrafts } from '../objects/unsaved-drafts.tsx'
 import { usePage } from '../page.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { Kubectl } from '../ui/kubectl.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
-import { isSystem, loadWorkloads, type WorkloadRow } from './load.ts'
-import { WORKLOAD_RESOURCES, type Member } from './ownership.ts'
-import { crashedPod, WorkloadLog } from './workload-log.tsx'
+import { isSystem, loadWorkloads, needsAttention, type WorkloadRow } from './load.ts'
+import { podsOf, WORKLOAD_RESOURCES, type Member } from './ownership.ts'
+import { WorkloadLog } from './workload-log.tsx'
 
 const COLUMNS: readonly Column<WorkloadRow>[] = [
   {
@@ -38,12 +40,12 @@ const opened = signal<{ readonly draft: Draft; readonly key: string | undefined 
 
 /** The simulated cluster's workloads and their health. */
 export function Workloads(): JSX.Element {
-  const { cluster } = usePage()
+  const { cluster, live } = usePage()
   const text = useSignal('')
-  const { value: list, error } = useReloaded(() => loadWorkloads(cluster), [])
+  const { value: list, error } = useReloaded(() => loadWorkloads(cluster, live.now()), [])
   const rows = list?.rows ?? []
   const found = search(rows, text.value, ({ key, state, reason }) => `${key} ${state} ${reason}`)
-  const failing = rows.filter(({ state }) => state === 'failing').length
+  const troubled = Map.groupBy(rows.filter(needsAttention), ({ state }) => state)
   const draft = opened.value?.draft
   const selected = rows.find(({ key }) => key === opened.value?.key)
   const open = (next: Draft | undefined): void => {
@@ -65,7 +67,12 @@ export function Workloads(): JSX.Element {
         <div class="filter">
           <SearchField label="Filter workloads" text={text} />
           <span class="count">
-            {found.length} of {rows.length} workloads{failing > 0 && <b class="bad">, {failing} failing</b>}
+            {found.length} of {rows.length} workloads
+            {[...troubled].map(([state, { length }]) => (
+              <b key={state} class="bad">
+                , {length} {state}
+              </b>
+            ))}
           </span>
         </div>
         {error && <p class="notice">Could not update the workloads: {error}</p>}
@@ -114,7 +121,8 @@ function Details({ draft, row, onReplace }: DetailsProps): JSX.Element {
   const members = row ? [row.root, ...row.dependents] : []
   const shown = `${draft.resource.kind} ${draft.object?.name}`
   const labels = [...new Set([...members.map(labelOf), shown])]
-  const pods = members.filter(({ resource }) => resource.kind === 'Pod')
+  const suspect = row && needsAttention(row) && (row.pod?.object as Pod | undefined)
+  const hasCrashed = suspect && lastExitCode(suspect, suspectContainer(suspect))
   const isRoot = labels[0] === shown && WORKLOAD_RESOURCES.some(({ name }) => name === draft.resource.name)
   const select = (label: string): void => {
     const { resource, object } = members.find((member) => labelOf(member) === label)!
@@ -124,8 +132,8 @@ function Details({ draft, row, onReplace }: DetailsProps): JSX.Element {
     <Manifest
       draft={draft}
       onReplace={onReplace}
-      logs={isRoot ? <WorkloadLog pods={pods} /> : undefined}
-      initialView={isRoot && row?.state !== 'healthy' && crashedPod(pods) && !draft.isUnsaved ? 'Logs' : 'YAML'}
+      logs={isRoot ? <WorkloadLog pods={row ? podsOf(row) : []} suspect={row?.pod} /> : undefined}
+      initialView={isRoot && hasCrashed && !draft.isUnsaved ? 'Logs' : 'YAML'}
     >
       {labels.length > 1 && (
         <select aria-label="Object" value={shown} onChange={(event) => select(event.currentTarget.value)}>
