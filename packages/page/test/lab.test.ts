@@ -97,8 +97,31 @@ describe.skipIf(!hasBrowser)('scenarios', () => {
     await run(lab)
     expect(await loggedLines(page, SESSION)).toEqual(['schedule: 2 stale', 'created a pod', 'pod exists'])
     await runWith(lab, '', SESSION, 'schedule: 2 stale')
-    expect(await loggedLines(page, PLAIN)).toEqual(['schedule: 2 stale', 'created a pod', 'created a pod'])
+    await expect
+      .poll(() => loggedLines(page, PLAIN), POLL)
+      .toEqual(['schedule: 2 stale', 'created a pod', 'created a pod'])
     expect(await labResponses(page, PLAIN)).toEqual(['200', '201', '200 stale', '201'])
+  })
+})
+
+describe.skipIf(!hasBrowser)('each side', () => {
+  it('gets all twelve 429s of the throttling scenario', async () => {
+    // The scenario's last control would race with the retries on a busy machine.
+    const lab = await openLab(labLink('herd/fetch', { meanwhile: SCENARIOS['herd']!.meanwhile.split('\n')[0] }))
+    await run(lab)
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['0 of 10 succeeded'])
+    expect(await loggedLines(lab.page, SESSION)).toEqual(['10 of 10 succeeded'])
+    expect((await labResponses(lab.page, SESSION)).filter((status) => status === '429')).toHaveLength(12)
+  })
+
+  it.each([
+    ['gets an injected 403', 'fetch(maps)', '0 failNext?status=403', '403'],
+    ['can create the same Namespace', "fetch('/api/v1/namespaces', json({ metadata: { name: 'team' } }))", '', '201'],
+  ])('%s', async (_, call, meanwhile, status) => {
+    const code = `console.log((await ${call}).status)`
+    const lab = await openLab(labLink('write-then-list/fetch', { code, meanwhile }))
+    await run(lab)
+    for (const side of [PLAIN, SESSION]) expect(await loggedLines(lab.page, side)).toEqual([status])
   })
 })
 
@@ -181,6 +204,26 @@ throw 'third'`)
     ])
   })
 
+  it("lets the code declare the names of the lab's variables", async () => {
+    const lab = await openCode(`const pods = 1; let names = 2; class json {}; var maps = maps.split('/').at(-1)
+console.log(pods, names, json.name, maps) // a last comment`)
+    await run(lab)
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['1 2 json configmaps'])
+  })
+
+  it.each(['Code', 'Timed controls', 'Schedule'])('is marked as outdated while %s differs', async (name) => {
+    const lab = await openCode("console.log('old')")
+    const field = lab.page.getByRole('textbox', { name })
+    const notice = lab.page.getByText('These results are from before your last edit')
+    await run(lab)
+    expect(await notice.count()).toBe(0)
+    await field.fill({ Code: '1', Schedule: '1 stale' }[name] ?? '0 thaw')
+    await notice.waitFor()
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['old'])
+    await run(lab)
+    expect(await notice.count()).toBe(0)
+  })
+
   it('says when it leaves out lines', async () => {
     const lab = await openCode('for (let i = 0; i < 1000; i++) console.log(i)')
     await run(lab)
@@ -245,6 +288,37 @@ describe.skipIf(!hasBrowser)('edits and links', () => {
     expect(await page.getByRole('textbox', { name: 'Schedule' }).inputValue()).toBe('2 stale')
     await button('Discard edits').click()
     await code.getByText('await fetch(maps, json').waitFor()
+  })
+
+  it.each([false, true])('keeps the newer edit after Back (reloaded in between: %s)', async (isReloaded) => {
+    const { page, openTab } = await openLab('lab/write-then-list/axios')
+    const code = page.getByRole('textbox', { name: 'Code' })
+    await code.fill('// older')
+    await openTab('Journal')
+    await openTab('Lab')
+    await code.getByText('// older').waitFor()
+    await code.fill('// newer')
+    await page.waitForURL(/newer/)
+    if (isReloaded) await page.reload()
+    await code.getByText('// newer').waitFor()
+    await page.goBack()
+    await code.waitFor({ state: 'detached' })
+    await page.goBack()
+    await code.getByText('// newer').waitFor()
+    expect(page.url()).toContain('newer')
+  })
+
+  it('opens a link over an edit, and returns to the edit after Back', async () => {
+    const { page, followLink } = await openLab('lab/write-then-list/axios')
+    const code = page.getByRole('textbox', { name: 'Code' })
+    await code.fill('// mine')
+    await followLink(labLink('write-then-list/axios', { code: '// theirs' }))
+    await code.getByText('// theirs').waitFor()
+    await page.goBack()
+    await code.getByText('// mine').waitFor()
+    await page.goForward()
+    await code.getByText('// theirs').waitFor()
+    await page.getByText('This code came from a link').waitFor()
   })
 
   it('asks before a reload discards an edit that is not in the URL', async () => {

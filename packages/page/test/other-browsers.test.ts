@@ -74,4 +74,57 @@ await describeBrowsers(['firefox', 'webkit'], (tab) => {
     await tab().click('//button[.="Run"]')
     expect(await tab().waitFor(`//*[text()='found ["settings"]']`)).toBe('found ["settings"]')
   })
+
+  /** Loads the lab with this code in a new document. */
+  async function openCode(code: string, meanwhile = ''): Promise<void> {
+    await tab().open('about:blank')
+    const edits = encodeURIComponent(JSON.stringify({ code, meanwhile }))
+    await tab().open(`${served.url}/_freshread/#lab/v1/write-then-list/fetch/${edits}`)
+  }
+  const LINES = '//li[contains(@class, "said")]/*[last()]'
+
+  it("gives each side of the lab its own server, and keeps the worker from the user's", async () => {
+    const code = `const pods = await fetch(maps)
+const request = new XMLHttpRequest()
+request.open('GET', '${served.url}${CONFIG_MAPS}/from-the-lab')
+await new Promise((resolve) => { request.onloadend = resolve; try { request.send() } catch { resolve() } })
+console.log(pods.status, request.status)`
+    await openCode(code, '0 failNext?status=403')
+    await tab().click('//button[.="Run"]')
+    await expect.poll(() => tab().texts(LINES), POLL).toEqual(['403 0', '403 0'])
+    expect(served.server.journal.entries({ name: 'from-the-lab' })).toEqual([])
+  })
+
+  it("stops the lab's worker in an endless loop", async () => {
+    await openCode("console.log('begun'); while (true);")
+    await tab().click('//button[.="Run"]')
+    await tab().waitFor(`${LINES}[.="begun"]`)
+    await tab().click('//button[.="Stop"]')
+    expect(await tab().waitFor('//*[@role="alert"]')).toBe('Stopped.')
+  })
+
+  it("keeps the newest edit in the lab's link, also after Back, and opens that link", async () => {
+    const SCHEDULE = '//label[contains(., "Schedule")]/input'
+    const href = (): Promise<string> => tab().evaluate(() => location.href)
+    await openCode(`console.log('50% / ü # "a"')`)
+    await tab().type(SCHEDULE, '8 stale')
+    await openPanel('Journal')
+    await openPanel('Lab')
+    await tab().type(SCHEDULE, ', 9 lost')
+    await expect.poll(href, POLL).toContain('lost')
+    const link = await href()
+    for (const shown of ['//*[@role="grid"]', SCHEDULE]) {
+      await tab().evaluate(() => history.back())
+      await tab().waitFor(shown)
+    }
+    await expect.poll(href, POLL).toBe(link)
+
+    await tab().open('about:blank')
+    await tab().open(link)
+    await tab().click('//button[.="Run"]')
+    await expect.poll(() => tab().texts(LINES), POLL).toEqual(Array(2).fill('50% / ü # "a"'))
+    expect(await tab().evaluate(() => document.querySelector<HTMLInputElement>('.lab input')!.value)).toBe(
+      '8 stale, 9 lost',
+    )
+  })
 })

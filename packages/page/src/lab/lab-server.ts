@@ -2,7 +2,7 @@ import { createKubeServer, type JournalEntry, type KubeServer } from '@freshread
 import { ensureOk } from '../cluster.ts'
 import { json } from './variables.ts'
 
-/** An API server in memory, and its replica. It lasts for one run. */
+/** An API server in memory, and its replica. It serves one side of one run. */
 export class LabServer {
   readonly #server: KubeServer = createKubeServer()
 

@@ -5,16 +5,20 @@ import type { Client, Experiment } from './scenarios.ts'
 
 /** An experiment with the user's edits. */
 interface Draft extends Shown {
+  /** Stays the same through edits. The history entries that show this draft have it as their state. */
+  readonly id: string
   /** Whether a link supplied changes that the user may not have read. */
   readonly isFromLink?: boolean
 }
 
 /** The lab's edits and results. They outlive its tab, and the URL always links to the shown experiment. */
 export class LabState {
-  readonly shown: Signal<Draft> = signal(fromLink(''))
+  readonly shown: Signal<Draft> = signal({ ...fromLink(''), id: newId() })
   readonly runner: Runner = new Runner()
   /** The last draft of each scenario that the user has left. */
   readonly #drafts = new Map<string, Draft>()
+  /** The latest state of each draft that the user has left, by its id. */
+  readonly #latest = new Map<string, Draft>()
 
   /** The URL's fragment for the shown experiment. */
   get fragment(): string {
@@ -28,25 +32,32 @@ export class LabState {
     return others.some(isChanged) || (isChanged(shown) && !location.hash.startsWith('#lab/'))
   }
 
-  /** Opens the experiment that the URL links to. A plain `#lab` returns to the last experiment. */
+  /**
+   * Opens the experiment that the URL links to. A plain `#lab` returns to the last experiment.
+   *
+   * After Back or Forward, the URL can predate an edit, so the entry's draft takes precedence.
+   */
   followUrl(): void {
     const [, link] = /^#lab(\/.*|)$/s.exec(location.hash) ?? []
     if (link === undefined) return
-    if (link === '' || location.hash === this.fragment) return this.edit({})
+    const id = typeof history.state === 'string' ? history.state : newId()
+    if (link === '' || id === this.shown.value.id) return this.edit({})
     const linked = fromLink(link)
-    this.#switchTo({ ...linked, isFromLink: isChanged(linked) })
+    const latest = this.#latest.get(id)
+    this.#switchTo(latest ?? { ...linked, id, isFromLink: isChanged(linked) })
+    history.replaceState(id, '', latest && this.fragment)
   }
 
   edit(changes: Partial<Experiment>): void {
     const isEdited = changes.code !== undefined
     this.shown.value = { ...this.shown.value, ...changes, linkError: undefined, ...(isEdited && { isFromLink: false }) }
-    history.replaceState(null, '', this.fragment)
+    history.replaceState(this.shown.value.id, '', this.fragment)
   }
 
   /** Opens a scenario with its earlier edits. Edited code keeps the client that it was written for. */
   chooseScenario(scenario: string): void {
     const { client } = this.shown.value
-    const draft = this.#drafts.get(scenario) ?? shownOf(scenario, client)
+    const draft = this.#drafts.get(scenario) ?? { ...shownOf(scenario, client), id: newId() }
     this.#switchTo(hasOwnCode(draft) ? draft : withClient(draft, client))
     this.edit({})
   }
@@ -58,16 +69,22 @@ export class LabState {
 
   /** Discards the edits of the shown scenario. */
   reset(): void {
-    const { scenario, client } = this.shown.value
-    this.#switchTo(shownOf(scenario, client))
+    const { scenario, client, id } = this.shown.value
+    this.#switchTo({ ...shownOf(scenario, client), id })
     this.edit({})
   }
 
   #switchTo(next: Draft): void {
     this.#drafts.set(this.shown.value.scenario, this.shown.value)
+    this.#latest.set(this.shown.value.id, this.shown.value)
     this.runner.clear()
     this.shown.value = next
   }
+}
+
+/** History entries outlive a reload, so a counter would repeat their ids. */
+function newId(): string {
+  return Math.random().toString(36).slice(2)
 }
 
 function hasOwnCode({ scenario, client, code }: Draft): boolean {

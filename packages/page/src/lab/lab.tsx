@@ -4,7 +4,7 @@ import { useLayoutEffect } from 'preact/hooks'
 import { confirmUnload } from '../ui/confirm-unload.ts'
 import { CodeEditor } from './code-editor.tsx'
 import { LabState } from './lab-state.ts'
-import { isChanged } from './link.ts'
+import { differs, isChanged } from './link.ts'
 import { CLIENT_VARIABLES, SCENARIOS, type Client } from './scenarios.ts'
 import { TranscriptView } from './transcript.tsx'
 import { SIDES } from './transcripts.ts'
@@ -30,6 +30,8 @@ export function Lab(): JSX.Element {
   const { about } = SCENARIOS[scenario]!
   const isRunning = runner.isRunning.value
   const problem = runner.problem.value ?? linkError
+  const ran = runner.experiment.value
+  const isOutdated = ran !== undefined && differs(ran, shown.value)
   const start = (): void => runner.start(shown.value)
   const toggle = ({ detail }: MouseEvent): void => {
     // The second click of a double click must not undo the first.
@@ -83,7 +85,7 @@ export function Lab(): JSX.Element {
       <div class="lines">
         <CodeEditor
           label="Code"
-          hint={`Variables: ${[CLIENT_VARIABLES[client], ...VARIABLES].join(', ')}. Each run has its own server.`}
+          hint={`Variables: ${[CLIENT_VARIABLES[client], ...VARIABLES].join(', ')}. Each side has its own server.`}
           text={code}
           onChange={(text) => lab.edit({ code: text })}
           onSubmit={start}
@@ -96,6 +98,7 @@ export function Lab(): JSX.Element {
           onSubmit={start}
         />
       </div>
+      {isOutdated && <p class="notice">These results are from before your last edit. Run again to update them.</p>}
       <div class="sides">
         {SIDES.map((side) => (
           <TranscriptView key={side} side={side} transcripts={runner.transcripts.value} isRunning={isRunning} />

@@ -18,9 +18,13 @@ export function shownOf(scenario: string, client: Client): Shown {
 }
 
 /** Whether the experiment differs from its scenario. */
-export function isChanged({ scenario, client, code, meanwhile, schedule }: Shown): boolean {
-  const given = shownOf(scenario, client)
-  return code !== given.code || meanwhile !== given.meanwhile || schedule !== given.schedule
+export function isChanged(shown: Shown): boolean {
+  return differs(shown, shownOf(shown.scenario, shown.client))
+}
+
+/** Whether two experiments differ in a part that the user can edit. */
+export function differs(a: Experiment, b: Experiment): boolean {
+  return a.code !== b.code || a.meanwhile !== b.meanwhile || a.schedule !== b.schedule
 }
 
 /** Encodes the scenario, the client and any edits as the part of the URL after `#lab`. */

@@ -9,7 +9,7 @@ const REDRAW_MS = 50
 const NOT_LOADED = 'The lab could not download its code. Check that the server is running, and run again.'
 
 /**
- * Runs experiments, each in a new worker with its own API server. A run therefore cannot affect the user's server or a
+ * Runs experiments, each in a new worker with its own API servers. A run therefore cannot affect the user's server or a
  * later run, and even an endless loop can be stopped.
  */
 export class Runner {
@@ -17,10 +17,13 @@ export class Runner {
   readonly transcripts: Signal<Transcripts | undefined> = signal()
   /** Why the last run ended early. */
   readonly problem: Signal<string | undefined> = signal()
+  /** The experiment that the transcripts and the problem belong to. */
+  readonly experiment: Signal<Experiment | undefined> = signal()
   #finish: ((problem?: string) => void) | undefined
 
   start(experiment: Experiment): void {
     this.clear()
+    this.experiment.value = experiment
     const transcripts: Transcripts = { plain: { events: [] }, session: { events: [] } }
     const draw = (): void => void (this.transcripts.value = { ...transcripts })
     const timer = setInterval(draw, REDRAW_MS)
@@ -63,6 +66,7 @@ export class Runner {
   /** Ends the current run, and removes the results. */
   clear(): void {
     this.stop()
+    this.experiment.value = undefined
     this.transcripts.value = undefined
     this.problem.value = undefined
   }

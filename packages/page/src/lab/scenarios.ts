@@ -10,10 +10,7 @@ export interface Experiment {
   readonly code: string
   /** The timed controls. Each line has a time in seconds and a control route, such as `2 thaw`. */
   readonly meanwhile: string
-  /**
-   * Faults by request number, in the format of `explore()`: `2 stale, 4 unavailable`. With a schedule, the sides run in
-   * sequence, and each gets the same faults.
-   */
+  /** Faults by request number, in the format of `explore()`: `2 stale, 4 unavailable`. */
   readonly schedule: string
   /** Whether requests alternate between two API servers. */
   readonly hasReplicas: boolean
