@@ -2,6 +2,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
 import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { answerQuestions } from './editing.ts'
 import { openWithReads } from './reads.ts'
 import { post, SECRETS } from './servers.ts'
 
@@ -35,8 +36,22 @@ describe.skipIf(!hasBrowser)('journal', () => {
     await request.getByLabel('Body of the request').getByText('"name": "a"').waitFor()
     expect(await violations('#panel')).toEqual([])
     await button('Close the request').click()
-    await button('Clear').click()
+    answerQuestions(page, true)
+    await button('Clear journal').click()
     await expect.poll(() => server.journal.entries(), POLL).toEqual([])
+  })
+
+  it("asks before it clears the server's journal", async () => {
+    const { url, server } = await startServer()
+    await server.fetch(SECRETS)
+    const { page, button } = await openDashboard(url, { hash: 'journal' })
+    const questions = answerQuestions(page, false)
+    await page.getByRole('button', { name: /^Clear/ }).click()
+    // A later action shows that the page has had time to send a request.
+    await button('Sample requests').click()
+    await expect.poll(() => server.journal.entries().length, POLL).toBeGreaterThan(1)
+    expect(server.journal.entries()[0]).toMatchObject({ url: SECRETS })
+    expect(questions).toEqual([expect.stringContaining("Delete every request from the server's journal?")])
   })
 
   it('opens at its newest request, also after a filter', async () => {

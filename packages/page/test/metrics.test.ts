@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { sample } from '../../../test/support/sample.ts'
 import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { answerQuestions } from './editing.ts'
 import { post, SECRETS } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -114,8 +115,9 @@ describe.skipIf(!hasBrowser)('the metrics', () => {
     }
     const clears = { clear: () => journal.clear(), 'click Clear': () => clickClear() }
     const clickClear = async (): Promise<void> => {
+      answerQuestions(page, true)
       const cleared = page.waitForResponse(/clearJournal/)
-      await button('Clear').click()
+      await button('Clear journal').click()
       await cleared
     }
     const operations: Readonly<Record<string, () => unknown>> = { ...requests, ...controls, ...clears }

@@ -7,11 +7,13 @@ import { isRead, labelOf, servedOf, statusOf, waitLabel } from '../served.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
 import { ServedMark } from '../ui/served-mark.tsx'
+import { Split } from '../ui/split.tsx'
 import { Exchange } from './exchange.tsx'
 import { explanationOf } from './explanation.ts'
 import { clockTime, duration } from '../ui/format.ts'
 
 const INJECTED = 'injected'
+const CLEAR_QUESTION = "Delete every request from the server's journal? Tests and other tabs read the same journal."
 
 const COLUMNS: readonly Column<ReportedEntry>[] = [
   { name: 'Time', width: 88, cell: ({ time }) => clockTime(time) },
@@ -51,40 +53,43 @@ export function Journal(): JSX.Element {
   )
   // Look up the entry again, because the request may have completed or left the journal since it was selected.
   const chosen = request.value && all.findLast(({ id }) => id === request.value!.id)
+  const close = (): void => void (request.value = undefined)
+  const clear = async (): Promise<void> => {
+    if (confirm(CLEAR_QUESTION)) await page.control('clearJournal')
+  }
   return (
-    <div class={`panel split ${chosen === undefined ? '' : 'is-open'}`}>
-      <div class="panel journal">
-        <div class="filter">
-          <SearchField label="Filter requests" placeholder="list configmaps 504" text={text} />
-          <label>
-            <input
-              type="checkbox"
-              checked={isReads.value}
-              onChange={(event) => (isReads.value = event.currentTarget.checked)}
-            />
-            reads only
-          </label>
-          <span class="count">
-            {found.length.toLocaleString('en')} of {all.length.toLocaleString('en')} requests
-          </span>
-          <button type="button" onClick={() => page.control('clearJournal')}>
-            Clear
+    <Split name="journal" pane={chosen && <Exchange entry={chosen} onClose={close} />} onClose={close}>
+      <div class="filter">
+        <SearchField label="Filter requests" placeholder="list configmaps 504" text={text} />
+        <label>
+          <input
+            type="checkbox"
+            checked={isReads.value}
+            onChange={(event) => (isReads.value = event.currentTarget.checked)}
+          />
+          reads only
+        </label>
+        <span class="count">
+          {found.length.toLocaleString('en')} of {all.length.toLocaleString('en')} requests
+        </span>
+        <div class="tools">
+          <button type="button" onClick={clear}>
+            Clear journal
           </button>
         </div>
-        <Grid
-          // Each filter starts at its newest request.
-          key={`${isReads.value} ${text.value}`}
-          label="Requests"
-          columns={COLUMNS}
-          rows={found}
-          keyOf={({ id }) => id}
-          isSelected={({ id }) => id === chosen?.id}
-          onSelect={(entry) => (request.value = entry)}
-          isLog
-        />
       </div>
-      {chosen !== undefined && <Exchange entry={chosen} onClose={() => (request.value = undefined)} />}
-    </div>
+      <Grid
+        // Each filter starts at its newest request.
+        key={`${isReads.value} ${text.value}`}
+        label="Requests"
+        columns={COLUMNS}
+        rows={found}
+        keyOf={({ id }) => id}
+        isSelected={({ id }) => id === chosen?.id}
+        onSelect={(entry) => (request.value = entry)}
+        isLog
+      />
+    </Split>
   )
 }
 

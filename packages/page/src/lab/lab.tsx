@@ -33,12 +33,6 @@ export function Lab(): JSX.Element {
   const ran = runner.experiment.value
   const isOutdated = ran !== undefined && differs(ran, shown.value)
   const start = (): void => runner.start(shown.value)
-  const toggle = ({ detail }: MouseEvent): void => {
-    // The second click of a double click must not undo the first.
-    if (detail > 1) return
-    if (isRunning) runner.stop()
-    else start()
-  }
 
   return (
     <div class="panel lab">
@@ -70,7 +64,7 @@ export function Lab(): JSX.Element {
             onInput={(event) => lab.edit({ schedule: event.currentTarget.value })}
           />
         </label>
-        <button type="button" class="primary" onClick={toggle}>
+        <button type="button" class="primary" onClick={isRunning ? () => runner.stop() : start}>
           {isRunning ? 'Stop' : 'Run'}
         </button>
         <CopyLink key={lab.fragment} />

@@ -54,7 +54,7 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
 
   return (
     <article class="exchange manifest" aria-label={title} aria-busy={isBusy}>
-      <header onClickCapture={ignoreRepeatedClick}>
+      <header>
         <h2>{title}</h2>
         {view.value === 'YAML' && (
           <button type="button" class="primary" title="Ctrl+Enter" disabled={object && !original} onClick={submit}>
@@ -107,9 +107,4 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
       )}
     </article>
   )
-}
-
-/** The first click of a double click can put another button under the pointer. */
-function ignoreRepeatedClick(event: MouseEvent): void {
-  if (event.detail > 1) event.stopPropagation()
 }

@@ -3,14 +3,14 @@ import { useMemo } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { clientOf, resourceIn } from './client.ts'
-import type { ListedResource } from './resources.ts'
+import { keyOf, namedOf, type ListedResource } from './resources.ts'
 
 export type TableColumn = Table['columnDefinitions'][number]
 
 /** An object as the server's Table shows it. */
 export type TableRow = Table['rows'][number] & {
-  /** Whether the object has changed since the first list. */
-  readonly isHighlighted: boolean
+  /** How many of the lists after the first have shown a new version of the object. */
+  readonly changes: number
 }
 
 export interface ObjectTable {
@@ -30,22 +30,29 @@ const EMPTY = { columns: [], rows: [] } as const
 export function useObjectTable(resource: ListedResource, namespace = ''): ObjectTable {
   const { cluster } = usePage()
   const load = useMemo(() => {
-    let first: ReadonlySet<string> | undefined
+    let previous: ReadonlyMap<string, TableRow> | undefined
     return async () => {
       const client = resourceIn(clientOf(cluster), resource, namespace)
       const { columnDefinitions, rows } = await listTable(client, { resourceVersion: '0' }).all()
-      const unchanged = (first ??= new Set(rows.map(versionKeyOf)))
-      return {
-        columns: columnDefinitions,
-        rows: rows.map((row) => ({ ...row, isHighlighted: !unchanged.has(versionKeyOf(row)) })),
-      }
+      const counted = rows.map((row): TableRow => {
+        const before = previous?.get(rowKeyOf(row))
+        const isSame = !previous || before?.object.metadata!.resourceVersion === row.object.metadata!.resourceVersion
+        return { ...row, changes: (before?.changes ?? 0) + (isSame ? 0 : 1) }
+      })
+      previous = new Map(counted.map((row) => [rowKeyOf(row), row]))
+      return { columns: columnDefinitions, rows: counted }
     }
   }, [resource.apiVersion, resource.plural, namespace])
   const { value = EMPTY, error } = useReloaded(load, [load], 'each-second')
   return { ...value, error }
 }
 
-/** A row's key. It includes the resourceVersion, so a changed row is remounted, which starts its highlight. */
-export function versionKeyOf({ object: { metadata } }: Table['rows'][number]): string {
-  return `${metadata!.namespace}/${metadata!.name} ${metadata!.resourceVersion}`
+export function rowKeyOf({ object }: Table['rows'][number]): string {
+  return keyOf(namedOf(object))
+}
+
+/** The classes of a changed row. They alternate, because only another animation name restarts the highlight. */
+export function highlightOf({ changes }: TableRow): string {
+  if (changes === 0) return ''
+  return changes % 2 === 1 ? 'is-lit' : 'is-lit is-lit-again'
 }

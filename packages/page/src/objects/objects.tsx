@@ -9,12 +9,13 @@ import { isRead, resourceOf } from '../served.ts'
 import { isSystemResource } from '../system-resources.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
+import { Split } from '../ui/split.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { clientOf } from './client.ts'
 import { terminatingLabel } from './deletion.ts'
 import { Draft } from './draft.ts'
 import { Manifest } from './manifest.tsx'
-import { useObjectTable, versionKeyOf, type TableColumn, type TableRow } from './object-table.ts'
+import { highlightOf, rowKeyOf, useObjectTable, type TableColumn, type TableRow } from './object-table.ts'
 import { keyOf, listedResource, listedResources, namedOf, type ListedResource } from './resources.ts'
 import { UnsavedDrafts } from './unsaved-drafts.tsx'
 
@@ -37,18 +38,18 @@ export function Objects(): JSX.Element {
   const suggested = useMemo(() => writtenLast(live.journal.peek()), [])
   const resource = resources?.find(({ name }) => name === (chosenResource.value ?? suggested)) ?? NAMESPACES
   const draft = opened.value
+  const pane = draft && (
+    <Manifest key={draft.id} draft={draft} onReplace={(next) => opened.value === draft && open(next)} />
+  )
   return (
-    <div class={`panel split ${draft ? 'is-open' : ''}`}>
-      <div class="panel">
-        {resources ? (
-          <ObjectList resources={resources} resource={resource} />
-        ) : (
-          error && <p class="notice">Could not list the resources: {error}</p>
-        )}
-        <UnsavedDrafts onOpen={open} />
-      </div>
-      {draft && <Manifest key={draft.id} draft={draft} onReplace={(next) => opened.value === draft && open(next)} />}
-    </div>
+    <Split name="objects" pane={pane} onClose={() => open(undefined)}>
+      {resources ? (
+        <ObjectList resources={resources} resource={resource} />
+      ) : (
+        error && <p class="notice">Could not list the resources: {error}</p>
+      )}
+      <UnsavedDrafts onOpen={open} />
+    </Split>
   )
 }
 
@@ -117,8 +118,8 @@ function ObjectList({ resources, resource }: ObjectListProps): JSX.Element {
         label={`Objects: ${resource.name}`}
         columns={columns}
         rows={found}
-        keyOf={versionKeyOf}
-        classOf={({ isHighlighted }) => (isHighlighted ? 'is-lit' : '')}
+        keyOf={rowKeyOf}
+        classOf={highlightOf}
         isSelected={(row) => row === selected}
         onSelect={({ object }) => open(Draft.open(cluster, resource, namedOf(object)))}
       />

@@ -3,7 +3,7 @@ import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { ensureOk, type Cluster } from '../cluster.ts'
 import { clientOf, resourceIn } from '../objects/client.ts'
-import { useObjectTable, versionKeyOf, type TableRow } from '../objects/object-table.ts'
+import { highlightOf, rowKeyOf, useObjectTable, type TableRow } from '../objects/object-table.ts'
 import { listedResource } from '../objects/resources.ts'
 import { usePage } from '../page.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
@@ -62,8 +62,8 @@ export function Pods(): JSX.Element {
         label="Pods"
         columns={columns}
         rows={table.rows}
-        keyOf={versionKeyOf}
-        classOf={({ isHighlighted }) => (isHighlighted ? 'is-lit' : '')}
+        keyOf={rowKeyOf}
+        classOf={highlightOf}
         isSelected={(row) => row === chosen}
         onSelect={({ object }) => (selectedUid.value = object.metadata!.uid)}
       />

@@ -19,7 +19,7 @@ interface GridProps<T> {
   readonly label: string
   readonly columns: readonly Column<T>[]
   readonly rows: readonly T[]
-  /** Returns a row's key. A row is remounted when its key changes. */
+  /** Returns a row's key. It must outlast a change of the row, because a remounted row loses a click in progress. */
   readonly keyOf: (row: T) => string | number
   readonly isSelected: (row: T) => boolean
   readonly onSelect: (row: T) => void
@@ -78,6 +78,12 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
     virtualizer.scrollToIndex(index)
     onSelect(rows[index]!)
   }
+  // If the rows move while the button is down, the browser sends the click to their parent.
+  const pressed = useRef<T>(undefined)
+  const onClickBetweenRows = ({ target, currentTarget }: MouseEvent): void => {
+    if (target === currentTarget && pressed.current !== undefined) onSelect(pressed.current)
+    pressed.current = undefined
+  }
   const items = virtualizer.getVirtualItems()
   const isInSight = items.some(({ index }) => index === selected)
   return (
@@ -100,7 +106,7 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
           ))}
         </div>
       </div>
-      <div role="rowgroup" class="rows" style={{ blockSize: virtualizer.getTotalSize() }}>
+      <div role="rowgroup" class="rows" style={{ blockSize: virtualizer.getTotalSize() }} onClick={onClickBetweenRows}>
         {items.map(({ key, index, start }) => {
           const row = rows[index]
           if (row === undefined) return null
@@ -115,6 +121,7 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
               aria-selected={index === selected}
               class={classOf?.(row)}
               style={{ transform: `translateY(${start - headerPx}px)` }}
+              onMouseDown={() => (pressed.current = row)}
               onClick={() => onSelect(row)}
             >
               {columns.map((column) => (

@@ -11,6 +11,7 @@ import { usePage } from '../page.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { Kubectl } from '../ui/kubectl.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
+import { Split } from '../ui/split.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { isSystem, loadWorkloads, needsAttention, type WorkloadRow } from './load.ts'
 import { podsOf, WORKLOAD_RESOURCES, type Member } from './ownership.ts'
@@ -51,51 +52,50 @@ export function Workloads(): JSX.Element {
   const open = (next: Draft | undefined): void => {
     opened.value = next && { draft: next, key: rows.find((row) => memberOf(row, next))?.key }
   }
+  const pane =
+    draft && (list ?? error) ? (
+      <Details
+        key={draft.id}
+        draft={draft}
+        row={selected}
+        onReplace={(next) => opened.value?.draft === draft && open(next)}
+      />
+    ) : undefined
   return (
-    <div class={`panel split workloads ${draft ? 'is-open' : ''}`}>
-      <div class="panel">
-        {list && rows.every(isSystem) && !list.differences.includes('created') && (
-          <div class="nothing">
-            <p>You have no workloads yet. Create one, and its health appears here:</p>
-            {import.meta.env.MODE === 'site' ? (
-              <p>open the Pods tab.</p>
-            ) : (
-              <Kubectl args="create deployment web --image=nginx" />
-            )}
-          </div>
-        )}
-        <div class="filter">
-          <SearchField label="Filter workloads" text={text} />
-          <span class="count">
-            {found.length} of {rows.length} workloads
-            {[...troubled].map(([state, { length }]) => (
-              <b key={state} class="bad">
-                , {length} {state}
-              </b>
-            ))}
-          </span>
+    <Split name="workloads" pane={pane} onClose={() => open(undefined)}>
+      {list && rows.every(isSystem) && !list.differences.includes('created') && (
+        <div class="nothing">
+          <p>You have no workloads yet. Create one, and its health appears here:</p>
+          {import.meta.env.MODE === 'site' ? (
+            <p>open the Pods tab.</p>
+          ) : (
+            <Kubectl args="create deployment web --image=nginx" />
+          )}
         </div>
-        {error && <p class="notice">Could not update the workloads: {error}</p>}
-        <StaleNotice differences={list?.differences ?? []} />
-        <Grid
-          label="Workloads"
-          columns={COLUMNS}
-          rows={found}
-          keyOf={({ key }) => key}
-          isSelected={(row) => row === selected}
-          onSelect={({ root }) => open(Draft.open(cluster, root.resource, namedOf(root.object)))}
-        />
-        <UnsavedDrafts onOpen={open} />
-      </div>
-      {draft && (list ?? error) && (
-        <Details
-          key={draft.id}
-          draft={draft}
-          row={selected}
-          onReplace={(next) => opened.value?.draft === draft && open(next)}
-        />
       )}
-    </div>
+      <div class="filter">
+        <SearchField label="Filter workloads" text={text} />
+        <span class="count">
+          {found.length} of {rows.length} workloads
+          {[...troubled].map(([state, { length }]) => (
+            <b key={state} class="bad">
+              , {length} {state}
+            </b>
+          ))}
+        </span>
+      </div>
+      {error && <p class="notice">Could not update the workloads: {error}</p>}
+      <StaleNotice differences={list?.differences ?? []} />
+      <Grid
+        label="Workloads"
+        columns={COLUMNS}
+        rows={found}
+        keyOf={({ key }) => key}
+        isSelected={(row) => row === selected}
+        onSelect={({ root }) => open(Draft.open(cluster, root.resource, namedOf(root.object)))}
+      />
+      <UnsavedDrafts onOpen={open} />
+    </Split>
   )
 }
 
