@@ -577,6 +577,9 @@ importers:
       axios:
         specifier: 1.23.0
         version: 1.23.0(debug@4.4.3(supports-color@10.2.2))(supports-color@10.2.2)
+      diff:
+        specifier: ^10.0.1
+        version: 10.0.1
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1

@@ -1,6 +1,7 @@
 // The dashboard's connection to its server, in Chromium: many tabs, outages, and the traces that it leaves.
 import { describe, expect, it } from 'vitest'
 import { type Dashboard, openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { configMap, openObjects } from './editing.ts'
 import { post, SECRETS } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -53,6 +54,26 @@ describe.skipIf(!hasBrowser)('the connection', () => {
     await end()
     await page.getByRole('combobox', { name: label }).waitFor()
     expect(await page.getByRole('alert').count()).toBe(0)
+  })
+
+  it('loads an object that was opened during an outage, and dims its buttons until then', async () => {
+    const { page, server, button, row, editor, outcome } = await openObjects([configMap('a')], 'configmaps')
+    const opacities = (): Promise<number[]> =>
+      Promise.all(
+        ['Apply', 'Delete'].map((name) => button(name).evaluate((each) => Number(getComputedStyle(each).opacity))),
+      )
+    await row('a').waitFor()
+    const end = server.control.outage()
+    await page.getByText('no connection to the server').waitFor()
+    await row('a').click()
+    await outcome.getByText('Could not load').waitFor()
+    expect(Math.max(...(await opacities()))).toBeLessThan(0.5)
+    await editor.pressSequentially('lost')
+    expect(await editor.textContent()).toBe('')
+    await end()
+    await editor.getByText('apiVersion').waitFor()
+    await expect.poll(opacities, POLL).toEqual([1, 1])
+    expect(await page.getByText('Could not load').count()).toBe(0)
   })
 
   it('runs the lab after a first attempt during an outage', async () => {

@@ -3,7 +3,7 @@ import { formatManifests } from '@freshread/client/yaml'
 import { describe, expect, it } from 'vitest'
 import { POLL, setUpBrowser } from './dashboard.ts'
 import { workload } from './demo-workloads.ts'
-import { answerQuestions, configMap, openObjects, WIDGETS } from './editing.ts'
+import { answerQuestions, configMap, openObjects, openWorkloads, WIDGETS } from './editing.ts'
 
 const hasBrowser = await setUpBrowser()
 
@@ -107,6 +107,46 @@ describe.skipIf(!hasBrowser)('Apply', () => {
     expect((await maps.get('a')).data).toEqual({ color: 'blue', size: 'large' })
   })
 
+  it('shows a conflict in a long value as a diff', async () => {
+    const { page, button, paste, outcome, maps, openObject, violations } = await editMap()
+    const config = (port: string): string =>
+      Array.from({ length: 40 }, (_, index) => (index === 24 ? `port = ${port}\n` : `option${index} = on\n`)).join('')
+    await maps.patch('b', { data: { config: config('80') } })
+    await openObject('b')
+    await maps.patch('b', { data: { config: config('<b>81</b>') } })
+    await paste(JSON.stringify(configMap('b', { config: config('82') })))
+    await button('Apply').click()
+    const diff = page.getByRole('region', { name: 'Diff of data.config' })
+    await diff.waitFor()
+    expect(await diff.locator('> *').allTextContents()).toEqual([
+      '@@ line 23',
+      ' option22 = on',
+      ' option23 = on',
+      '-port = <b>81</b>',
+      '+port = 82',
+      ' option25 = on',
+      ' option26 = on',
+    ])
+    expect(await outcome.textContent()).not.toContain('option')
+    expect(await violations('.manifest')).toEqual([])
+    await button('Overwrite these changes').click()
+    await outcome.getByText('Stored as version').waitFor()
+    expect(await diff.count()).toBe(0)
+    expect((await maps.get('b')).data).toEqual({ config: config('82') })
+  })
+
+  it('shows a conflict in a list as a diff', async () => {
+    const { page, button, paste, deployments, text } = await editDeployment()
+    await deployments.patch('web', { spec: { template: { spec: { tolerations: [{ key: 'theirs' }] } } } })
+    await paste(text.replace(/^( +)containers:/m, '$1tolerations: [{key: mine}]\n$&'))
+    await button('Apply').click()
+    await page.getByRole('region', { name: /^Diff of/ }).waitFor()
+    expect(await page.locator('.diff :is(del, ins)').allTextContents()).toEqual([
+      '-    "key": "theirs"',
+      '+    "key": "mine"',
+    ])
+  })
+
   it('refuses a copy of an older version, and accepts one of the current version', async () => {
     const { button, paste, outcome, maps, openObject } = await editMap()
     const older = formatManifests([await maps.get('a')])
@@ -192,6 +232,53 @@ describe.skipIf(!hasBrowser)('Apply', () => {
 })
 
 describe.skipIf(!hasBrowser)('Create', () => {
+  it("accepts New's template of each common kind", async () => {
+    const { button, outcome, select } = await openObjects([], 'configmaps')
+    const resources = [
+      ...['deployments', 'statefulsets', 'daemonsets', 'replicasets'].map((name) => `${name}.apps`),
+      ...['jobs', 'cronjobs'].map((name) => `${name}.batch`),
+      ...['roles', 'rolebindings', 'clusterrolebindings'].map((name) => `${name}.rbac.authorization.k8s.io`),
+      ...['ingresses', 'networkpolicies'].map((name) => `${name}.networking.k8s.io`),
+      ...'pods services secrets namespaces persistentvolumeclaims horizontalpodautoscalers.autoscaling'.split(' '),
+    ]
+    for (const resource of resources) {
+      await select(resource)
+      await button('New').click()
+      await button('Create').click()
+      await outcome.getByText(/^Created|^Could not/).waitFor()
+      expect(await outcome.textContent(), resource).toMatch(/^Created \w+ (default\/)?example\.$/)
+    }
+  })
+
+  it('restores an edited object that the server has lost', async () => {
+    const { page, server, kube, button, row, paste, outcome, openObject } = await openWorkloads([
+      workload('Deployment', 'web', { replicas: 3 }),
+    ])
+    const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })
+    await openObject('web')
+    await paste(formatManifests([await deployments.get('web')]).replace('replicas: 3', 'replicas: 2'))
+    await server.reset()
+    await page.getByText('no workloads yet').waitFor()
+    await button('Create').click()
+    await outcome.getByText('Created Deployment default/web.').waitFor()
+    await row('web')
+      .and(page.getByRole('row', { selected: true }))
+      .getByText('2/2')
+      .waitFor()
+    await button('Apply').waitFor()
+    expect(await page.getByRole('group', { name: 'Unsaved' }).count()).toBe(0)
+  })
+
+  it('restores an object in its own namespace if the text names none', async () => {
+    const objects = [TEAM, configMap('a', {}, { namespace: 'team' })]
+    const { kube, button, paste, outcome, openObject } = await openObjects(objects, 'configmaps')
+    await openObject('a')
+    await paste(manifest('a'))
+    await kube.resource('v1', 'configmaps', { namespace: 'team' }).delete('a')
+    await button('Create').click()
+    await outcome.getByText('Created ConfigMap team/a.').waitFor()
+  })
+
   it('creates every document, of any kind', async () => {
     const { button, paste, outcome } = await editMap()
     await button('New').click()

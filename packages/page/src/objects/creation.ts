@@ -18,10 +18,13 @@ export interface Created {
 /** Creates the objects of a text in order. After a failure, the next attempt skips those that it has already created. */
 export class Creation {
   readonly #cluster: Cluster
+  readonly #namespace: string
   readonly #created: Created[] = []
 
-  constructor(cluster: Cluster) {
+  /** @param namespace the namespace of a document that names none */
+  constructor(cluster: Cluster, namespace: string) {
     this.#cluster = cluster
+    this.#namespace = namespace
   }
 
   /** Returns the text's objects. The message of an error says which document failed, and which were created. */
@@ -30,6 +33,8 @@ export class Creation {
     if (manifests.length === 0) throw new TypeError('the text has no objects')
     const done: Created[] = []
     for (const manifest of manifests) {
+      // A copy of a stored object has a version, which the server refuses in a create.
+      Reflect.deleteProperty(manifest.metadata, 'resourceVersion')
       try {
         done.push((await this.#findEarlier(manifest, done)) ?? (await this.#create(kube, manifest)))
       } catch (cause) {
@@ -62,7 +67,7 @@ export class Creation {
     const hasNewCrd = this.#created.some(({ resource }) => resource.kind === 'CustomResourceDefinition')
     for (let attempt = 1; ; attempt++) {
       try {
-        return await kube.kind<KubeObject>(apiVersion, kind, { namespace: metadata!.namespace || 'default' })
+        return await kube.kind<KubeObject>(apiVersion, kind, { namespace: metadata!.namespace || this.#namespace })
       } catch (error) {
         if (!isNotFound(error)) throw error
         if (!hasNewCrd || attempt === CRD_ATTEMPTS) {

@@ -4,16 +4,21 @@ import { batch, signal, type Signal } from '@preact/signals'
 import type { Cluster } from '../cluster.ts'
 import { confirmUnload } from '../ui/confirm-unload.ts'
 import { clientOf, findStored, reasonOf, resourceIn } from './client.ts'
+import { describeConflict, type FieldDiff } from './conflict.ts'
 import { Creation, describeCreated } from './creation.ts'
 import { keyOf, namedOf, type ListedResource, type Named } from './resources.ts'
-import { describeConflict, overwrite, saveText } from './save-text.ts'
+import { overwrite, saveText } from './save-text.ts'
+import { templateOf } from './templates.ts'
 
 /** The result of a draft's last action. */
 export interface Outcome {
   readonly text: string
   readonly isBad?: boolean
-  readonly conflict?: EditConflictError
+  readonly conflict?: EditConflictError | undefined
+  readonly diffs?: readonly FieldDiff[]
 }
+
+const PROGRESS = { load: 'Loading…', save: 'Saving…', create: 'Creating…', delete: 'Deleting…' } as const
 
 /** The drafts with unsaved text. They are kept here, so that they outlive a change of row, resource or tab. */
 export const unsaved: Signal<readonly Draft[]> = signal([])
@@ -35,7 +40,8 @@ export class Draft {
   /** The version that the text started from. */
   readonly original: Signal<KubeObject | undefined> = signal()
   readonly text: Signal<string> = signal('')
-  readonly isBusy: Signal<boolean> = signal(false)
+  /** Describes the action that is running. */
+  readonly progress: Signal<string | undefined> = signal()
   readonly outcome: Signal<Outcome | undefined> = signal()
   readonly #cluster: Cluster
   readonly #creation: Creation
@@ -52,7 +58,7 @@ export class Draft {
 
   private constructor(cluster: Cluster, resource: ListedResource, object: Named | undefined) {
     this.#cluster = cluster
-    this.#creation = new Creation(cluster)
+    this.#creation = new Creation(cluster, object?.namespace || 'default')
     this.resource = resource
     this.object = object
   }
@@ -60,6 +66,15 @@ export class Draft {
   /** Such as `ConfigMap default/settings`. */
   get label(): string {
     return this.object ? `${this.resource.kind} ${keyOf(this.object)}` : `New ${this.resource.kind}`
+  }
+
+  get isBusy(): boolean {
+    return this.progress.value !== undefined
+  }
+
+  /** False until the object's first read succeeds. */
+  get isLoaded(): boolean {
+    return this.object === undefined || this.original.value !== undefined
   }
 
   get isUnsaved(): boolean {
@@ -76,13 +91,13 @@ export class Draft {
       this.#setText(text)
       // Overwrite would save the text from before this edit. The conflict's values stay in view.
       const last = this.outcome.value
-      if (last?.conflict) this.outcome.value = { text: last.text, isBad: true }
+      if (last?.conflict) this.outcome.value = { ...last, conflict: undefined }
     })
   }
 
   /** Discards the text, and reads the object again. */
   async reload(): Promise<void> {
-    await this.#run('Could not load', async () => {
+    await this.#run('load', async () => {
       this.#start(this.object ? this.#savedText : templateOf(this.resource))
       const stored = this.object && (await findStored(this.#cluster, this.resource, this.object))
       if (stored) this.#show(stored)
@@ -91,7 +106,7 @@ export class Draft {
 
   /** Saves the text or, with a conflict from `outcome`, the user's side of that conflict. */
   async save(conflict?: EditConflictError): Promise<void> {
-    await this.#run('Could not save', async (kube, report) => {
+    await this.#run('save', async (kube, report) => {
       const resource = this.#resourceIn(kube)
       const { stored, summary } = await (conflict
         ? overwrite(resource, conflict)
@@ -101,11 +116,11 @@ export class Draft {
     })
   }
 
-  /** Creates the text's objects. Returns a draft of the first one, unless that fails. */
+  /** Creates the text's objects, which also restores an edited object that is gone. Returns a draft of the first one, unless that fails. */
   async create(): Promise<Draft | undefined> {
-    const first = await this.#run('Could not create', async (kube, report) => {
+    const first = await this.#run('create', async (kube, report) => {
       const created = await this.#creation.run(kube, this.text.value)
-      this.#start(templateOf(this.resource))
+      this.#start(this.object ? this.text.value : templateOf(this.resource))
       report(describeCreated(created))
       return created[0]
     })
@@ -118,7 +133,7 @@ export class Draft {
 
   /** Deletes the object that is shown, and never a successor with its name. Returns true if it is gone already. */
   async delete(): Promise<boolean | undefined> {
-    return this.#run('Could not delete', async (kube) => {
+    return this.#run('delete', async (kube) => {
       const uid = this.original.value!.metadata!.uid!
       await this.#resourceIn(kube).delete(this.object!.name, { preconditions: { uid } })
       const stored = await findStored(this.#cluster, this.resource, this.object!)
@@ -130,11 +145,11 @@ export class Draft {
 
   /** Runs an action unless another is running, and sets `outcome` to its reports and warnings, or to its error. */
   async #run<T>(
-    failure: string,
+    verb: keyof typeof PROGRESS,
     action: (kube: KubeClient, report: (...lines: string[]) => void) => Promise<T>,
   ): Promise<T | undefined> {
-    if (this.isBusy.value) return undefined
-    this.isBusy.value = true
+    if (this.isBusy) return undefined
+    this.progress.value = PROGRESS[verb]
     this.outcome.value = undefined
     const lines: string[] = []
     const kube = clientOf(this.#cluster, (warning) => lines.push(warning))
@@ -144,13 +159,12 @@ export class Draft {
       this.outcome.value = { text: [...new Set(lines)].join('\n') }
       return result
     } catch (error) {
-      this.outcome.value =
-        error instanceof EditConflictError
-          ? { text: `${failure}: ${describeConflict(error)}`, isBad: true, conflict: error }
-          : { text: `${failure}: ${reasonOf(error)}`, isBad: true }
+      const conflict = error instanceof EditConflictError ? error : undefined
+      const { text, diffs } = conflict ? describeConflict(conflict) : { text: reasonOf(error), diffs: [] }
+      this.outcome.value = { text: `Could not ${verb}: ${text}`, isBad: true, conflict, diffs }
       return undefined
     } finally {
-      this.isBusy.value = false
+      this.progress.value = undefined
     }
   }
 
@@ -175,10 +189,4 @@ export class Draft {
     if (this.isUnsaved === unsaved.value.includes(this)) return
     unsaved.value = this.isUnsaved ? [...unsaved.value, this] : unsaved.value.filter((each) => each !== this)
   }
-}
-
-function templateOf({ apiVersion, kind, isNamespaced }: ListedResource): string {
-  return formatManifests([
-    { apiVersion, kind, metadata: { ...(isNamespaced && { namespace: 'default' }), name: 'example' } },
-  ])
 }

@@ -1,9 +1,11 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { findStored } from './client.ts'
 import { deletionQuestion, explainTermination } from './deletion.ts'
+import { DiffView } from './diff-view.tsx'
 import type { Draft } from './draft.ts'
 import { ObjectEvents } from './object-events.tsx'
 import { PodLog } from './pod-log.tsx'
@@ -28,7 +30,8 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
   const { resource, object } = draft
   const original = draft.original.value
   const outcome = draft.outcome.value
-  const isBusy = draft.isBusy.value
+  const progress = draft.progress.value
+  const { isBusy, isLoaded } = draft
   // It starts again with each `original`, so that it is never the older of the two.
   const { value: stored } = useReloaded(async () => object && findStored(cluster, resource, object), [original])
   const view = useSignal<string>(initialView)
@@ -39,10 +42,14 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
   const isGone = stored === null || Boolean(opened && current && current.uid !== opened.uid)
   const hasChanged = !isGone && opened && current && current.resourceVersion !== opened.resourceVersion
   const latest = stored ?? original
+  const isNew = !object || (isLoaded && stored === null)
+  // The first read can fail, as during an outage.
+  useEffect(() => void (stored && !draft.isLoaded && draft.reload()), [stored])
 
   const submit = async (): Promise<void> => {
-    if (original) return draft.save()
-    const created = object ? undefined : await draft.create()
+    if (!isLoaded) return
+    if (!isNew) return draft.save()
+    const created = await draft.create()
     if (created) onReplace(created)
   }
   const reload = async (): Promise<void> => {
@@ -56,9 +63,14 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
     <article class="exchange manifest" aria-label={title} aria-busy={isBusy}>
       <header>
         <h2>{title}</h2>
+        {progress && (
+          <span class="weak" role="progressbar" aria-label={progress}>
+            {progress}
+          </span>
+        )}
         {view.value === 'YAML' && (
-          <button type="button" class="primary" title="Ctrl+Enter" disabled={object && !original} onClick={submit}>
-            {object ? 'Apply' : 'Create'}
+          <button type="button" class="primary" title="Ctrl+Enter" disabled={!isLoaded} onClick={submit}>
+            {isNew ? 'Create' : 'Apply'}
           </button>
         )}
         <button type="button" title={object && 'Reload from storage'} onClick={reload}>
@@ -78,13 +90,16 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
         <p class="notice">
           {stored
             ? 'This object was deleted and created again. Reload shows the new YAML.'
-            : 'This object has been deleted.'}
+            : `This object has been deleted.${isNew ? ' Create restores it from this YAML.' : ''}`}
         </p>
       )}
       {latest?.metadata!.deletionTimestamp && stored !== null && <p class="notice">{explainTermination(latest)}</p>}
       <p role="status" class={outcome?.isBad ? 'bad' : 'weak'} tabIndex={outcome?.isBad ? 0 : undefined}>
         {(outcome?.isBad || !isGone) && outcome?.text}
       </p>
+      {outcome?.diffs?.map((diff) => (
+        <DiffView key={diff.field} diff={diff} />
+      ))}
       {outcome?.conflict && (
         <button type="button" class="overwrite" onClick={() => draft.save(outcome.conflict)}>
           Overwrite these changes

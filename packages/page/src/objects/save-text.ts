@@ -69,22 +69,3 @@ function summarize(current: KubeObject, sent: KubeObject, stored: KubeObject): r
 function statusOf(object: KubeObject): string | undefined {
   return JSON.stringify((object as { status?: unknown }).status)
 }
-
-/** Lists the stored values that {@link overwrite} would replace, one on each line. */
-export function describeConflict({ paths, current }: EditConflictError): string {
-  const lines = paths.map((path) => {
-    const field = path.join('.')
-    if (field === 'metadata.uid') return 'The object was deleted and created again.'
-    return `${field}: ${JSON.stringify(valueAt(current, path)) ?? 'removed'}`
-  })
-  return ['your edit conflicts with these changes by another client.', ...lines].join('\n')
-}
-
-/** A path names a list's item by its `name`. */
-function valueAt(value: unknown, [key, ...rest]: readonly string[]): unknown {
-  if (key === undefined || value === undefined || value === null) return value
-  const member: unknown = Array.isArray(value)
-    ? value.find((item: { name?: string } | null) => item?.name === key)
-    : (value as Record<string, unknown>)[key]
-  return valueAt(member, rest)
-}

@@ -13,7 +13,7 @@ interface YamlEditorProps {
   readonly onSubmit: () => void
 }
 
-/** Edits a draft's text. It is read-only during an action, whose result would replace what the user types meanwhile. */
+/** Edits a draft's text. It is read-only while a read or an action is due, whose result would replace what the user types meanwhile. */
 export function YamlEditor({ draft, label, hidden, onSubmit }: YamlEditorProps): JSX.Element {
   const host = useRef<HTMLDivElement>(null)
   const submit = useRef(onSubmit)
@@ -27,7 +27,7 @@ export function YamlEditor({ draft, label, hidden, onSubmit }: YamlEditorProps):
       effect(() => {
         if (draft.text.value !== editor.text()) editor.setText(draft.text.value)
       }),
-      effect(() => editor.setReadOnly(draft.isBusy.value)),
+      effect(() => editor.setReadOnly(draft.isBusy || !draft.isLoaded)),
     ]
     return () => {
       for (const stop of stops) stop()

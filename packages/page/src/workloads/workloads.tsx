@@ -48,7 +48,10 @@ export function Workloads(): JSX.Element {
   const found = search(rows, text.value, ({ key, state, reason }) => `${key} ${state} ${reason}`)
   const troubled = Map.groupBy(rows.filter(needsAttention), ({ state }) => state)
   const draft = opened.value?.draft
-  const selected = rows.find(({ key }) => key === opened.value?.key)
+  // A workload that the pane has just created again had no row at the time.
+  const selected =
+    draft &&
+    rows.find((row) => row.key === opened.value?.key || draft.isOf(row.root.resource, row.root.object.metadata))
   const open = (next: Draft | undefined): void => {
     opened.value = next && { draft: next, key: rows.find((row) => memberOf(row, next))?.key }
   }

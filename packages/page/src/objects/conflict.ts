@@ -1,0 +1,54 @@
+// Describes the values that overwriting a conflict would replace.
+import type { EditConflictError } from '@freshread/client'
+import { structuredPatch } from 'diff'
+
+/** The search for the shortest diff is quadratic in the number of added and removed lines. */
+const MAX_EDIT_LENGTH = 2000
+
+/** The changes from a field's stored value to the user's. */
+export interface FieldDiff {
+  readonly field: string
+  /** In the unified format. */
+  readonly lines: readonly string[]
+}
+
+export interface ConflictReport {
+  /** Names each field on a line of its own, with its stored value if that is short. */
+  readonly text: string
+  readonly diffs: readonly FieldDiff[]
+}
+
+export function describeConflict({ paths, current, merged }: EditConflictError): ConflictReport {
+  const diffs: FieldDiff[] = []
+  const lines = paths.map((path) => {
+    const field = path.join('.')
+    if (field === 'metadata.uid') return 'The object was deleted and created again.'
+    const stored = valueAt(current, path)
+    const diff = stored === undefined ? [] : diffOf(textOf(stored), textOf(valueAt(merged, path)))
+    if (diff.length === 0) return `${field}: ${JSON.stringify(stored) ?? 'removed'}`
+    diffs.push({ field, lines: diff })
+    return `${field}: see the diff`
+  })
+  return { text: ['your edit conflicts with these changes by another client.', ...lines].join('\n'), diffs }
+}
+
+/** Returns no lines for values of one line, or if the values have too little in common. */
+function diffOf(stored: string, own: string): readonly string[] {
+  if (!stored.includes('\n') && !own.includes('\n')) return []
+  const patch = structuredPatch('', '', stored, own, '', '', { context: 2, maxEditLength: MAX_EDIT_LENGTH })
+  return patch?.hunks.flatMap(({ oldStart, lines }) => [`@@ line ${oldStart}`, ...lines]) ?? []
+}
+
+function textOf(value: unknown): string {
+  if (typeof value === 'object' && value !== null) return `${JSON.stringify(value, undefined, 2)}\n`
+  return String(value ?? '')
+}
+
+/** A path names a list's item by its `name`. */
+function valueAt(value: unknown, [key, ...rest]: readonly string[]): unknown {
+  if (key === undefined || value === undefined || value === null) return value
+  const member: unknown = Array.isArray(value)
+    ? value.find((item: { name?: string } | null) => item?.name === key)
+    : (value as Record<string, unknown>)[key]
+  return valueAt(member, rest)
+}
