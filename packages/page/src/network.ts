@@ -1,6 +1,7 @@
 import { Cluster, type Fetch } from './cluster.ts'
 import { pathPrefix } from './path-prefix.ts'
 import { openSocket } from './socket-messages.ts'
+import { Watchdog } from './watchdog.ts'
 
 /**
  * Connects to the server that serves this page. It asks for an admin token when the server requires one, and sends the
@@ -9,12 +10,14 @@ import { openSocket } from './socket-messages.ts'
 export function connectOverNetwork(): Cluster {
   /** `null` after the user has canceled the prompt. */
   let token: string | null = ''
+  const watchdog = new Watchdog((signal) => fetch(`${pathPrefix}/_freshread/`, { method: 'HEAD', signal }))
   const fetchWithToken: Fetch = async (path, init) => {
     for (;;) {
       const sent = token
       const headers = new Headers(init?.headers)
       if (sent) headers.set('authorization', `Bearer ${sent}`)
-      const response = await fetch(pathPrefix + path, { ...init, headers })
+      const response = await fetch(pathPrefix + path, { ...init, headers, signal: watchdog.guard(init?.signal) })
+      watchdog.reset()
       // An error from the API itself may be an injected fault.
       const isControl = /^\/_freshread\/(?!dashboard\/admin\/)/.test(path)
       // Without a token, a 403 is about the origin or address, which no token can fix.
@@ -24,7 +27,7 @@ export function connectOverNetwork(): Cluster {
     }
   }
   return new Cluster(fetchWithToken, (path, signal) =>
-    openSocket(new URL(pathPrefix + path, location.href), token ?? '', signal),
+    openSocket(new URL(pathPrefix + path, location.href), token ?? '', watchdog.guard(signal)),
   )
 }
 

@@ -2,7 +2,7 @@ import { base64Encode } from '@bufbuild/protobuf/wire'
 
 /**
  * Opens a WebSocket, and returns its JSON messages until it closes. Returns `undefined` if the handshake fails, for which
- * a browser gives no reason.
+ * a browser gives no reason. If `signal` aborts, the promise or the stream fails.
  *
  * @param token a bearer token, or an empty string
  */
@@ -11,25 +11,32 @@ export function openSocket<T>(url: URL, token: string, signal: AbortSignal): Pro
   // A browser cannot set headers on a WebSocket, so Kubernetes accepts the token as a second subprotocol.
   const bearer = `base64url.bearer.authorization.k8s.io.${base64Encode(new TextEncoder().encode(token), 'url')}`
   const socket = new WebSocket(url.href.replace(/^http/, 'ws'), token === '' ? [] : ['freshread', bearer])
-  const close = (): void => socket.close()
-  signal.addEventListener('abort', close)
-  return new Promise((resolve) => {
+  return new Promise((resolve, reject) => {
     const listening = new AbortController()
     const options = { signal: listening.signal }
+    const close = (): void => {
+      listening.abort()
+      socket.close()
+    }
     const messages = new ReadableStream<T>({
       start(controller) {
+        const onClose = (): void => {
+          close()
+          controller.close()
+          resolve(undefined)
+        }
+        // The `close` event would wait for a server that may never respond.
+        const onAbort = (): void => {
+          close()
+          controller.error(signal.reason)
+          reject(signal.reason as Error)
+        }
         socket.addEventListener('message', ({ data }) => controller.enqueue(JSON.parse(data as string) as T), options)
-        socket.addEventListener('close', () => controller.close(), options)
+        socket.addEventListener('close', onClose, options)
+        signal.addEventListener('abort', onAbort, options)
       },
-      cancel() {
-        listening.abort()
-        close()
-      },
+      cancel: close,
     })
     socket.addEventListener('open', () => resolve(messages))
-    socket.addEventListener('close', () => {
-      signal.removeEventListener('abort', close)
-      resolve(undefined)
-    })
   })
 }

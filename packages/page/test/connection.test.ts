@@ -1,7 +1,9 @@
 // The dashboard's connection to its server, in Chromium: many tabs, outages, and the traces that it leaves.
+import { KubeClient } from '@freshread/client'
 import { describe, expect, it } from 'vitest'
 import { type Dashboard, openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
 import { configMap, openObjects } from './editing.ts'
+import { spawnServer } from './server-process.ts'
 import { post, SECRETS } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -74,6 +76,47 @@ describe.skipIf(!hasBrowser)('the connection', () => {
     await editor.getByText('apiVersion').waitFor()
     await expect.poll(opacities, POLL).toEqual([1, 1])
     expect(await page.getByText('Could not load').count()).toBe(0)
+  })
+
+  it.skipIf(process.platform === 'win32')(
+    'shows progress and then a lost connection if the server is suspended',
+    async () => {
+      const { url, child } = await spawnServer()
+      const secrets = new KubeClient({ baseURL: url }).resource('v1', 'secrets', { namespace: 'default' })
+      await secrets.create({ metadata: { name: 'a' } })
+      const { page, button, row } = await openSecrets(url)
+      const streams: string[] = []
+      page.on('request', (request) => request.url().endsWith('/happenings') && streams.push(request.url()))
+      await row('a').click()
+      const editor = page.getByRole('textbox', { name: 'a as YAML' })
+      await editor.getByText('apiVersion').waitFor()
+      await editor.press('Control+Home')
+      await page.keyboard.insertText('immutable: true\n')
+      // Records the progress in the page, because a slow test could miss it.
+      await page.evaluate(`new MutationObserver(() => (window.progress ??= document.querySelector('[role=progressbar]')?.textContent))
+      .observe(document.body, { childList: true, subtree: true })`)
+      child.kill('SIGSTOP')
+      await button('Apply').click()
+      await page.getByText('no connection to the server').waitFor()
+      await page.getByText('Could not save: The server did not respond').waitFor()
+      expect(await page.evaluate('window.progress')).toBe('Saving…')
+      child.kill('SIGCONT')
+      await page.getByText('caches fresh').waitFor()
+      await button('Apply').click()
+      await page.getByText('Stored as version').waitFor()
+      expect(await secrets.get('a')).toMatchObject({ immutable: true })
+      expect(streams).toEqual([])
+    },
+  )
+
+  it('waits for a slow write while the server still responds', async () => {
+    const { page, server, button, outcome, openObject } = await openObjects([configMap('a')], 'configmaps')
+    await openObject('a')
+    server.control.latency(10_000, { verb: 'update' })
+    await button('Apply').click()
+    await outcome.getByText(/^Stored as version|^Could not/).waitFor()
+    expect(await outcome.textContent()).toMatch(/^Stored as version/)
+    expect(await page.getByRole('progressbar').count()).toBe(0)
   })
 
   it('runs the lab after a first attempt during an outage', async () => {

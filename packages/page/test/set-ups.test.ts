@@ -4,7 +4,7 @@ import type { ServeOptions } from '@freshread/mock-server/http'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { externalTool } from '../../../test/support/external-tool.ts'
 import { runEtcd } from '../../../test/support/real-server/run-etcd.ts'
-import { newPage, POLL, setUpBrowser, startServer, TIMEOUT_MS } from './dashboard.ts'
+import { newPage, openDashboard, POLL, setUpBrowser, startServer, TIMEOUT_MS } from './dashboard.ts'
 import { fetchAsAdmin } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -14,12 +14,15 @@ const SETTINGS = '/api/v1/namespaces/default/configmaps/settings'
 const RBAC: ServeOptions = { tokens: {}, authorize: 'rbac' }
 const EVERYTHING: ServeOptions = { ...RBAC, anonymousAuth: false, tls: true, pathPrefix: '/my/k8s' }
 
-async function startEtcd(): Promise<EtcdKV> {
+/** Starts etcd, and returns a function that connects to it. */
+async function startEtcd(): Promise<() => Promise<EtcdKV>> {
   const etcd = await runEtcd(etcdBinary!)
   onTestFinished(() => etcd.stop(), TIMEOUT_MS)
-  const storage = await EtcdKV.connect({ endpoints: etcd.endpoint })
-  onTestFinished(() => storage.close())
-  return storage
+  return async () => {
+    const storage = await EtcdKV.connect({ endpoints: etcd.endpoint })
+    onTestFinished(() => storage.close())
+    return storage
+  }
 }
 
 /** Follows the server, saves an edit beside a second writer, and uses a control, the sample requests and the lab. */
@@ -68,6 +71,34 @@ async function useDashboard(options: ServeOptions): Promise<void> {
   expect(requested.filter((one) => one.endsWith('/happenings'))).toEqual([])
 }
 
+/** Replaces the server with another on the same port while the page has an edit, and saves that with `action`. */
+async function editAcrossRestart(options: () => Promise<ServeOptions>, action: string): Promise<void> {
+  const first = await startServer(await options())
+  await first.server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } })
+  await fetchAsAdmin(first.server, `${SETTINGS}-before`)
+  const { page, button, row, openTab } = await openDashboard(first.url, { hash: 'objects' })
+  await page.getByLabel('Resource').selectOption('configmaps')
+  await row('settings').click()
+  const text = page.getByRole('textbox', { name: 'settings as YAML' })
+  await text.getByText('apiVersion').waitFor()
+  await text.press('Control+Home')
+  await page.keyboard.insertText('data: {level: debug}\n')
+
+  await first.close()
+  await page.getByText('no connection to the server').waitFor()
+  const { server } = await startServer({ ...(await options()), port: Number(new URL(first.url).port) })
+  await page.getByText('caches fresh').waitFor()
+  await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'later' } })
+  await row('later').waitFor()
+  await button(action).click()
+  await page.getByText(/^Stored as version|^Created ConfigMap/).waitFor()
+  expect(await (await fetchAsAdmin(server, SETTINGS)).json()).toMatchObject({ data: { level: 'debug' } })
+
+  await openTab('Journal')
+  await row(action === 'Create' ? 'create' : 'update').waitFor()
+  expect(await page.getByText('settings-before').count()).toBe(0)
+}
+
 describe.skipIf(!hasBrowser)('the dashboard', () => {
   it.each<[string, ServeOptions]>([
     ['TLS', { tls: true }],
@@ -77,6 +108,17 @@ describe.skipIf(!hasBrowser)('the dashboard', () => {
   ])('works with %s', (_, options) => useDashboard(options))
 
   it.skipIf(etcdBinary === undefined)('works with etcd (skipped without one: set FRESHREAD_ETCD)', async () => {
-    await useDashboard({ storage: await startEtcd() })
+    const connect = await startEtcd()
+    await useDashboard({ storage: await connect() })
+  })
+})
+
+describe.skipIf(!hasBrowser)('an unsaved edit', () => {
+  it('can be created after a restart with TLS has removed its object', () =>
+    editAcrossRestart(async () => ({ tls: true }), 'Create'))
+
+  it.skipIf(etcdBinary === undefined)('can be applied after a restart with TLS and etcd', async () => {
+    const connect = await startEtcd()
+    await editAcrossRestart(async () => ({ tls: true, storage: await connect() }), 'Apply')
   })
 })
