@@ -20,7 +20,7 @@ import type {
   GetOptions,
   ListOptions,
   ListResult,
-  ReadTrace,
+  CallOptions,
   Storage,
   Watch,
   WatchOptions,
@@ -254,7 +254,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     checkCallOptions('storage.get', options)
     const prepared = prepareKey(this.#prefix, key, false)
     const requested = parseResourceVersion(options.resourceVersion ?? '')
-    const { element, resourceVersion } = await this.#traced(options.trace, () =>
+    const { element, resourceVersion } = await this.#traced(options, () =>
       this.watchCache.waitUntilFreshAndGet(requested, prepared, options.signal),
     )
     if (element !== undefined) return element.object
@@ -269,7 +269,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     parseResourceVersion(options.resourceVersion)
     this.#requireReady()
 
-    const list = await this.#traced(options.trace, () => this.watchCache.waitUntilFreshAndGetList(prepared, options))
+    const list = await this.#traced(options, () => this.watchCache.waitUntilFreshAndGetList(prepared, options))
     const { predicate } = options
     const limit = options.resourceVersion === '0' ? 0 : Math.max(0, predicate.limit)
     const { items, hasMore } = select(list.elements, predicate, limit)
@@ -320,7 +320,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     try {
       const exact = await this.#requiredResourceVersion(options, requested)
       if (sendInitialEvents === true) {
-        await this.#traced(options.trace, async () => ({
+        await this.#traced(options, async () => ({
           waitedMs: await this.#waitForInitialEvents(exact, signal),
         }))
       }
@@ -434,19 +434,24 @@ export class Cacher<T extends KubeObject = KubeObject> {
 
   /** Records in `trace` that the cache served a read, and how long the read waited. */
   async #traced<R extends { readonly waitedMs: number | undefined }>(
-    trace: ReadTrace | undefined,
+    { trace, signal }: CallOptions,
     read: () => Promise<R>,
   ): Promise<R> {
     if (trace === undefined) return read()
     trace.source = 'cache'
     const started = monotonicNow(this.#clock)
+    const recordWait = (): void => void (trace.waitedMs = monotonicNow(this.#clock) - started)
+    // A caller that times out reads the trace at once, before the rejection arrives here.
+    const unsubscribe = onAbort(signal, recordWait)
     try {
       const result = await read()
       if (result.waitedMs !== undefined) trace.waitedMs = result.waitedMs
       return result
     } catch (error) {
-      if (isTooLargeResourceVersion(error)) trace.waitedMs = monotonicNow(this.#clock) - started
+      if (isTooLargeResourceVersion(error)) recordWait()
       throw error
+    } finally {
+      unsubscribe()
     }
   }
 

@@ -213,6 +213,16 @@ describe('a lagging cache', () => {
     expect(kube.journal.reads().at(-1)).toMatchObject({ status: 504, reason: 'Timeout', waitedMs: 3000 })
   })
 
+  test.each(['', '/a'])('records the wait of a read of configmaps%s that reaches its own timeout', async (name) => {
+    const { kube, clock } = await setUp()
+    kube.control.freeze()
+    const { metadata } = await json(send(kube, 'POST', CONFIG_MAPS, configMap('a')))
+    const read = send(kube, 'GET', `${CONFIG_MAPS}${name}?resourceVersion=${metadata.resourceVersion!}&timeout=2s`)
+    await clock.step(2000)
+    await read
+    expect(kube.journal.reads().at(-1)).toMatchObject({ status: 504, waitedMs: 2000 })
+  })
+
   test('can be limited to one resource', async () => {
     const { kube } = await setUp()
     kube.control.freeze({ resource: 'secrets' })
