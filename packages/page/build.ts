@@ -15,6 +15,11 @@ export async function buildServed(): Promise<void> {
   await build(configOf('served', SERVED))
 }
 
+/** The playground: a static site whose server runs in the browser. */
+export async function buildSite(outDir: string): Promise<void> {
+  await build(configOf('site', outDir))
+}
+
 /** Does nothing when the page is as new as its sources. */
 export async function buildIfChanged(): Promise<void> {
   const built = changedAt(join(SERVED, 'index.html'))
@@ -119,7 +124,7 @@ if (import.meta.main) {
     options: { 'if-changed': { type: 'boolean' }, out: { type: 'string' } },
     allowPositionals: true,
   })
-  if (positionals[0] === 'site') await build(configOf('site', resolve(values.out ?? join(root, 'dist'))))
+  if (positionals[0] === 'site') await buildSite(resolve(values.out ?? join(root, 'dist')))
   else if (values['if-changed'] === true) await buildIfChanged()
   else await buildServed()
 }
