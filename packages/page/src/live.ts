@@ -18,6 +18,8 @@ export class Live {
   readonly caches: Signal<readonly CacheStatus[]> = signal([])
   /** The requests in the server's journal, oldest first. The array is replaced whenever a request arrives or completes. */
   readonly journal: Signal<readonly ReportedEntry[]> = signal([])
+  /** How many older requests the server has dropped from its full journal. */
+  readonly dropped: Signal<number> = signal(0)
   readonly track: Signal<Track> = signal(new Track())
   /** How far the server's clock is ahead of the browser's, in milliseconds. */
   #ahead = 0
@@ -42,6 +44,7 @@ export class Live {
             this.state.value = event.state
             if (event.caches) this.caches.value = event.caches
             this.journal.value = merged(this.journal.value, event)
+            this.dropped.value = event.dropped
           })
         }
       } catch (error) {

@@ -1,10 +1,11 @@
 import type { ReportedEntry } from '@freshread/mock-server'
-import { signal, type Signal } from '@preact/signals'
+import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals'
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import type { Cluster } from './cluster.ts'
 import { Live } from './live.ts'
 import { sendSamples } from './sample-requests.ts'
+import { isRead } from './served.ts'
 
 /** State shared by all components: the server's client, its live state, and the user's selection. */
 export class Page {
@@ -19,6 +20,10 @@ export class Page {
 
   /** Stops the sample requests. It is `undefined` unless they are running. */
   readonly samples: Signal<(() => void) | undefined> = signal()
+  /** Whether there is no read to show and none is coming, so that the page offers the first steps. */
+  readonly isUnused: ReadonlySignal<boolean> = computed(
+    () => !this.live.journal.value.some(isRead) && !this.samples.value,
+  )
 
   constructor(cluster: Cluster) {
     this.cluster = cluster

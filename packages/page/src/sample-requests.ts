@@ -1,8 +1,9 @@
 import { delay, systemClock } from '@freshread/core'
 import type { Cluster } from './cluster.ts'
 
-// Faults are meant for the user's client, so the `sample` route skips them. The playground has no other client.
-const ROUTE = import.meta.env.MODE === 'site' ? '' : '/_freshread/dashboard/sample'
+/** Faults are meant for the user's client, so the `sample` route skips them. The playground has no other client. */
+export const SAMPLES_SKIP_FAULTS: boolean = import.meta.env.MODE !== 'site'
+const ROUTE = SAMPLES_SKIP_FAULTS ? '/_freshread/dashboard/sample' : ''
 const MAPS = `${ROUTE}/api/v1/namespaces/default/configmaps`
 const NAME = 'freshread-sample'
 

@@ -246,7 +246,7 @@ describe.skipIf(!hasBrowser)('Create', () => {
       await button('New').click()
       await button('Create').click()
       await outcome.getByText(/^Created|^Could not/).waitFor()
-      expect(await outcome.textContent(), resource).toMatch(/^Created \w+ (default\/)?example\.$/)
+      expect(await outcome.textContent()).toMatch(/^Created \w+ (default\/)?example\.$/)
     }
   })
 

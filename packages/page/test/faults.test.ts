@@ -105,6 +105,36 @@ describe.skipIf(!hasBrowser)('faults', () => {
     expect((await server.fetch(SECRETS)).status).toBe(200)
   })
 
+  it('replaces the throttle that has the same match, and names any other', async () => {
+    const { url, server } = await startServer()
+    const { page, button } = await openDashboard(url, { hash: 'faults' })
+    server.control.throttle({ concurrency: 3, match: { resource: 'pods' } })
+    const seats = (): Promise<string[]> => page.locator('.active li span').allTextContents()
+    for (const count of ['1', '10']) {
+      await page.getByRole('spinbutton', { name: 'Seats' }).fill(count)
+      await button('Throttle').click()
+      await expect
+        .poll(seats, POLL)
+        .toEqual([expect.stringContaining('with 3 seats'), expect.stringContaining(`with ${count} seat`)])
+    }
+    await page.getByText('here or in another throttle').waitFor()
+  })
+
+  it('says that the sample requests do not use up a fault', async () => {
+    const { url, server } = await startServer()
+    const { page, button, openTab } = await openDashboard(url)
+    await button('Send sample requests').click()
+    await openTab('Faults')
+    await page.getByLabel('Status').selectOption('429')
+    await page.getByLabel('Times').fill('2')
+    await button('Fail').click()
+    await page.getByText('The next 2 matching requests will return 429.').waitFor()
+    await page.getByRole('tabpanel').getByText('Sample requests are exempt').waitFor()
+    server.journal.clear()
+    await expect.poll(() => server.journal.reads({ status: 200 }).length, POLL).toBeGreaterThan(2)
+    expect((await server.fetch(SECRETS)).status).toBe(429)
+  })
+
   it('expires watches', async () => {
     const { url, server } = await startServer()
     const { page } = await openDashboard(url, { hash: 'faults' })

@@ -1,4 +1,5 @@
 // The legend and the metrics against the server's journal, in Chromium.
+import { FakeClock } from '@freshread/core/testing'
 import type { JournalEntry } from '@freshread/mock-server'
 import type { ServedKubeServer } from '@freshread/mock-server/http'
 import * as fc from 'fast-check'
@@ -83,6 +84,44 @@ describe.skipIf(!hasBrowser)('the metrics', () => {
     await server.fetch(SECRETS)
     const { page } = await openDashboard(url, { hash: 'journal' })
     await expect.poll(() => figuresOn(page), POLL).toMatchObject({ lists: { fallback: 1, uncached: 2 } })
+  })
+
+  it('say that they omit the requests that a full journal has dropped', async () => {
+    const { url, server } = await startServer({ tuning: { blockTimeout: 20 }, journalLimit: 1000 })
+    await server.ready()
+    server.control.freeze({ resource: 'secrets' })
+    await post(server, SECRETS, { metadata: { name: 'a' } })
+    for (let i = 0; i < 3; i++) await server.fetch(SECRETS)
+    const { page, openTab } = await openDashboard(url, { hash: 'journal' })
+    const note = page.getByText(/^Counts cover/).filter({ visible: true })
+    await expect.poll(() => figuresOn(page), POLL).toMatchObject({ lists: { fallback: 3 } })
+    expect(await note.count()).toBe(0)
+    for (let i = 0; i < 1200; i++) await server.fetch(`${SECRETS}?resourceVersion=0`)
+    await page.getByText('1,000 of 1,000 requests, 204 older dropped').waitFor()
+    for (const tab of ['Caches', 'Faults']) {
+      await openTab(tab)
+      expect(await note.textContent()).toBe(
+        'Counts cover the last 1,000 requests, and omit 204 that the journal dropped.',
+      )
+    }
+    server.journal.clear()
+    await server.fetch(`${SECRETS}?resourceVersion=0`)
+    await expect.poll(() => figuresOn(page), POLL).toMatchObject({ legend: 1 })
+    expect(await note.count()).toBe(0)
+  })
+
+  it('count the wait of a read that reaches its own timeout', async () => {
+    const clock = new FakeClock()
+    const { url, server } = await startServer({ clock })
+    await server.ready()
+    server.control.freeze()
+    await post(server, SECRETS, { metadata: { name: 'a' } })
+    const read = server.fetch(`${SECRETS}?timeout=2s`)
+    await clock.step(2000)
+    expect((await read).status).toBe(504)
+    const { page, row } = await openDashboard(url, { hash: 'journal' })
+    await row('504 timeout').getByText('2.00 s').first().waitFor()
+    expect(await page.locator('.bars tbody tr:not(:has(.none))').allTextContents()).toEqual(['≤ 3.00 s1'])
   })
 
   it.each([

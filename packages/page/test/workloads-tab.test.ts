@@ -19,6 +19,17 @@ describe.skipIf(!hasBrowser)('workloads', () => {
     expect(await violations()).toEqual([])
   })
 
+  it('points to the first steps until there is a read', async () => {
+    const { page, button, openTab, row } = await openWorkloads(demoWorkloads('checkout'))
+    const link = page.getByRole('link', { name: 'Get started' })
+    await link.click()
+    await page.getByRole('heading', { name: 'Get started' }).waitFor()
+    await button('Send sample requests').click()
+    await openTab('Workloads')
+    await row('checkout').waitFor()
+    expect(await link.count()).toBe(0)
+  })
+
   it("follows the workloads' health without adding to the journal", async () => {
     const { url, server } = await startKind()
     const { page, row } = await openDashboard(url)

@@ -2,7 +2,9 @@ import type { ThrottleOptions } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { usePage } from '../page.ts'
+import { SAMPLES_SKIP_FAULTS } from '../sample-requests.ts'
 import { ActiveFaults } from './active-faults.tsx'
+import { removeOlderThrottles } from './older-throttles.ts'
 import { failureOutcome, latencyOutcome, throttleOutcome, type Match, type Outcome } from './outcome.ts'
 import { useActiveFaults } from './use-active-faults.ts'
 
@@ -26,10 +28,16 @@ type ThrottleForm = Record<Exclude<keyof ThrottleOptions, 'retryAfterSeconds'>, 
 export function Faults(): JSX.Element {
   const { cluster, run } = usePage()
   const outcome = useSignal<Outcome | undefined>(undefined)
-  const apply = (operation: string, args: Readonly<Record<string, unknown>>, then: Outcome): void => {
+  const apply = (
+    operation: string,
+    args: Readonly<Record<string, unknown>>,
+    then: Outcome,
+    finish?: () => Promise<void>,
+  ): void => {
     void run(async () => {
       outcome.value = undefined
       await cluster.control(operation, args)
+      await finish?.()
       outcome.value = then
     })
   }
@@ -77,7 +85,9 @@ export function Faults(): JSX.Element {
         title="Throttle requests"
         button="Throttle"
         onApply={({ concurrency, serviceMs }, match) =>
-          apply('throttle', { concurrency, serviceMs, match } satisfies ThrottleForm, throttleOutcome(match))
+          apply('throttle', { concurrency, serviceMs, match } satisfies ThrottleForm, throttleOutcome(match), () =>
+            removeOlderThrottles(cluster, match),
+          )
         }
       >
         <label>
@@ -121,6 +131,12 @@ export function Faults(): JSX.Element {
         </button>
         <span role="status">{outcome.value && <OutcomeText outcome={outcome.value} />}</span>
       </p>
+      {SAMPLES_SKIP_FAULTS && (
+        <p class="weak">
+          Sample requests are exempt from failures, latency and throttles. Send requests with your own client to see
+          them.
+        </p>
+      )}
     </div>
   )
 }

@@ -31,10 +31,12 @@ export function latencyOutcome(match: Match): Outcome {
 }
 
 export function throttleOutcome(match: Match): Outcome {
-  return (active) =>
-    matching(active, match, 'concurrency').length > 0
-      ? 'Matching requests get 429 if no seat is free.'
-      : 'The throttle has been removed.'
+  return (active) => {
+    const [own] = matching(active, match, 'concurrency')
+    if (own === undefined) return 'The throttle has been removed.'
+    const hasOthers = withEffect(active, 'concurrency').some((fault) => fault !== own && mayOverlap(fault.match, match))
+    return `Matching requests get 429 if no seat is free${hasOthers ? ', here or in another throttle that they match' : ''}.`
+  }
 }
 
 type EffectField = 'status' | 'latencyMs' | 'concurrency'
@@ -48,7 +50,8 @@ export function withEffect<Field extends EffectField>(
   return active.filter((fault): fault is FaultWith<Field> => typeof fault.effect === 'object' && field in fault.effect)
 }
 
-function matching<Field extends EffectField>(
+/** Returns the faults of one kind that have exactly this match, oldest first. */
+export function matching<Field extends EffectField>(
   active: readonly ActiveFault[],
   match: Match,
   field: Field,

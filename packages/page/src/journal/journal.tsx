@@ -71,6 +71,7 @@ export function Journal(): JSX.Element {
         </label>
         <span class="count">
           {found.length.toLocaleString('en')} of {all.length.toLocaleString('en')} requests
+          {live.dropped.value > 0 && `, ${live.dropped.value.toLocaleString('en')} older dropped`}
         </span>
         <div class="tools">
           <button type="button" onClick={clear}>

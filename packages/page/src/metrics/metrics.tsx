@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { DroppedNote } from '../journal/dropped-note.tsx'
 import { usePage } from '../page.ts'
 import { completedReads, countByWait, countConsistentLists } from './counts.ts'
 
@@ -44,6 +45,7 @@ export function Metrics(): JSX.Element {
           ))}
         </dl>
       </section>
+      <DroppedNote />
     </aside>
   )
 }

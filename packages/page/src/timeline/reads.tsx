@@ -1,19 +1,17 @@
-import { useComputed, useSignal } from '@preact/signals'
+import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { Metrics } from '../metrics/metrics.tsx'
 import { usePage } from '../page.ts'
 import type { Panel } from '../panels.ts'
-import { isRead } from '../served.ts'
 import { FirstSteps } from './first-steps.tsx'
 import { Timeline } from './timeline.tsx'
 
 /** The timeline and its metrics. They appear only in tabs that enable them, and only when there are reads to draw. */
 export function Reads({ panel }: { readonly panel: Panel }): JSX.Element | null {
-  const { live, samples } = usePage()
+  const { live, isUnused } = usePage()
   /** Whether the user has expanded or collapsed the timeline, by tab. */
   const opened = useSignal<Readonly<Record<string, boolean>>>({})
-  const isEmpty = useComputed(() => !live.journal.value.some(isRead) && !samples.value)
-  if (isEmpty.value) return panel.timeline === 'open' && live.isConnected.value ? <FirstSteps /> : null
+  if (isUnused.value) return panel.timeline === 'open' && live.isConnected.value ? <FirstSteps /> : null
   const isOpen = opened.value[panel.id] ?? panel.timeline === 'open'
   // Hide the timeline instead of unmounting it, so that its time range and paused state survive a change of tab.
   return (

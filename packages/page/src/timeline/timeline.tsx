@@ -1,6 +1,7 @@
 import { useComputed, useSignal, useSignalEffect } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
+import { DroppedNote } from '../journal/dropped-note.tsx'
 import { usePage } from '../page.ts'
 import { labelOf, waitLabel, type Served } from '../served.ts'
 import { TimelineChart } from './chart.ts'
@@ -161,6 +162,7 @@ export function Timeline({
           hidden={hidden.value}
           onToggle={(served) => (isOpen ? (hidden.value = toggled(hidden.value, served)) : onToggle())}
         />
+        {!isOpen && <DroppedNote />}
       </header>
       <div class="plot">
         <div

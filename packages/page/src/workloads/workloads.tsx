@@ -41,7 +41,7 @@ const opened = signal<{ readonly draft: Draft; readonly key: string | undefined 
 
 /** The simulated cluster's workloads and their health. */
 export function Workloads(): JSX.Element {
-  const { cluster, live } = usePage()
+  const { cluster, live, isUnused } = usePage()
   const text = useSignal('')
   const { value: list, error } = useReloaded(() => loadWorkloads(cluster, live.now()), [])
   const rows = list?.rows ?? []
@@ -86,6 +86,11 @@ export function Workloads(): JSX.Element {
             </b>
           ))}
         </span>
+        {isUnused.value && (
+          <p class="tools">
+            New here? <a href="#caches">Get started</a>
+          </p>
+        )}
       </div>
       {error && <p class="notice">Could not update the workloads: {error}</p>}
       <StaleNotice differences={list?.differences ?? []} />

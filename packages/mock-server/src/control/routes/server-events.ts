@@ -21,6 +21,8 @@ export interface ServerEvent {
   readonly journal?: readonly ReportedEntry[]
   /** The requests with a lower id have left the journal, because it was cleared or full. */
   readonly firstId: number
+  /** How many requests have left the journal because it was full, since it was last cleared. */
+  readonly dropped: number
 }
 
 /** The state that a {@link ServerEventStream} reports. */
@@ -105,6 +107,7 @@ export class ServerEventStream implements BodyStream {
     const caches = control.caches()
     const journal = this.#changedEntries().map(reported)
     const firstId = this.#sources.journal.entries()[0]?.id ?? this.#lastId + 1
+    const { dropped } = this.#sources.journal
     const serialized = { state: JSON.stringify(state), caches: JSON.stringify(caches) }
     const isSame = serialized.state === this.#state && serialized.caches === this.#caches && firstId === this.#firstId
     if (isSame && journal.length === 0) return undefined
@@ -112,6 +115,7 @@ export class ServerEventStream implements BodyStream {
       time: clock.now(),
       state,
       firstId,
+      dropped,
       ...(serialized.caches !== this.#caches && { caches }),
       ...(journal.length > 0 && { journal }),
     }
