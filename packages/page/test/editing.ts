@@ -2,6 +2,7 @@
 import { KubeClient } from '@freshread/client'
 import type { ServedKubeServer } from '@freshread/mock-server/http'
 import type { Locator, Page } from 'playwright-core'
+import { allowWarning } from '../../../test/setup/warnings.ts'
 import { type Dashboard, openDashboard, startServer } from './dashboard.ts'
 import { DEMO_CLUSTER } from './demo-workloads.ts'
 
@@ -44,6 +45,8 @@ export async function openObjects(objects: readonly object[], resource: string):
 
 /** Opens the Workloads tab of a simulated cluster that runs these workloads. */
 export async function openWorkloads(workloads: readonly object[]): Promise<Editing> {
+  // Some workloads fail on purpose.
+  allowWarning(/is stuck/)
   return open(await startServer({ cluster: DEMO_CLUSTER }), workloads, 'workloads')
 }
 

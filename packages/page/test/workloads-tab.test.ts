@@ -1,7 +1,6 @@
 // The Workloads tab, in Chromium.
 import type { ContainerContext } from '@freshread/mock-server'
 import { describe, expect, it } from 'vitest'
-import { allowWarning } from '../../../test/setup/warnings.ts'
 import { pod } from '../../../test/support/objects.ts'
 import { openDashboard, POLL, setUpBrowser } from './dashboard.ts'
 import { crashingDeployment, DEMO_WORKLOADS, demoWorkloads, workload } from './demo-workloads.ts'
@@ -76,7 +75,6 @@ describe.skipIf(!hasBrowser)('workloads', () => {
       return workload('Deployment', 'shop', { replicas: 3, template: { metadata: { labels: { app: 'shop' } }, spec } })
     }
     const editing = await openWorkloads([shop('payments:1.0')])
-    allowWarning(/is stuck/)
     await editing.server.load(shop('payments:2.0'))
     await editing.row('shop').getByText('ImagePull').waitFor()
     return editing
@@ -111,7 +109,6 @@ describe.skipIf(!hasBrowser)('workloads', () => {
 
   it('keeps a container without a probe marked between its crashes', async () => {
     const { page, server, row } = await openWorkloads([workload('Deployment', 'calm')])
-    allowWarning(/is stuck/)
     let crash = (): void => {}
     const run = ({ untilStopped }: ContainerContext): Promise<number | void> =>
       Promise.race([untilStopped(), new Promise<number>((resolve) => (crash = () => resolve(1)))])

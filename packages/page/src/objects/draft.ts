@@ -116,7 +116,7 @@ export class Draft {
     })
   }
 
-  /** Creates the text's objects, which also restores an edited object that is gone. Returns a draft of the first one, unless that fails. */
+  /** Creates the text's objects, or restores a removed one. Returns a draft of the first one, unless that fails. */
   async create(): Promise<Draft | undefined> {
     const first = await this.#run('create', async (kube, report) => {
       const created = await this.#creation.run(kube, this.text.value)
