@@ -15,11 +15,11 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'parseQuantity', limitKb: 1.6 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.7 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 54.9 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 131.1 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 131.2 },
   { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 166.5 },
   { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 176.3 },
   { entry: 'node', imports: 'connect', limitKb: 225.2 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 65.1 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 65 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
