@@ -90,24 +90,29 @@ const packages: readonly LayeredPackage[] = [
       ['api/transport/'],
       ['api/explain/'],
       ['api/kube-error.ts', 'api/types/'],
+      ['api/values/'],
+      ['session/index.ts'],
       // `session.fetch` makes the session class depend on the fetch adapter.
       ['session/fresh-read-session.ts'],
       ['adapters/'],
+      ['session/internal.ts'],
       ['session/session-core.ts', 'session/retry-attempts.ts'],
-      ['session/request/'],
+      ['session/call/'],
       ['session/pin/'],
       ['session/token/'],
       ['session/tracker/'],
       // The options, events and exchange types that the folders above share.
       ['session/'],
-      ['retry/'],
+      ['session/retry/'],
+      ['facts/', 'failures/'],
       ['protocol/'],
       ['registries/'],
       ['lib/'],
     ],
     // `extension/` may import only the public API, the process-wide registries and generic helpers. The exception is
     // the private retry loop, which migrations need.
-    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/outlast.ts'] },
+    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/retry-operation.ts'] },
+    entryFiles: { 'session/': ['session/index.ts', 'session/internal.ts'] },
   },
   {
     root: 'test/conformance',

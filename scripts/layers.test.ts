@@ -9,17 +9,28 @@ afterEach(() => root !== undefined && rmSync(root, { recursive: true }))
 
 const layers = [['door.ts'], ['verbs/', 'virtual/'], ['wire/'], ['go/']]
 
-function violations(files: Readonly<Record<string, string>>, limitedTo = {}): string[] {
+function violations(files: Readonly<Record<string, string>>, limitedTo = {}, entryFiles = {}): string[] {
   root = mkdtempSync(join(tmpdir(), 'layers-'))
   for (const [file, text] of Object.entries(files)) {
     const path = join(root, file)
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, text)
   }
-  return checkLayers({ root, layers, limitedTo }).map(({ file, message }) => `${file} ${message}`)
+  return checkLayers({ root, layers, limitedTo, entryFiles }).map(({ file, message }) => `${file} ${message}`)
 }
 
 describe('checkLayers', () => {
+  it("lets other folders import only a folder's entry files", () => {
+    const files = {
+      'verbs/get.ts': "import { a } from '../wire/index.ts'\nimport type { B } from '../wire/b.ts'",
+      'wire/index.ts': "export { a } from './b.ts'",
+      'wire/b.ts': '',
+    }
+    expect(violations(files, {}, { 'wire/': ['wire/index.ts'] })).toEqual([
+      'verbs/get.ts imports wire/b.ts; use wire/index.ts',
+    ])
+  })
+
   it('limits a folder to the listed imports', () => {
     const files = {
       'verbs/get.ts':

@@ -14,6 +14,8 @@ export interface LayeredPackage {
   readonly layers: readonly (readonly string[])[]
   /** Restrictions: maps a folder to the only other folders and files that it may import. */
   readonly limitedTo?: Readonly<Record<string, readonly string[]>>
+  /** Maps a folder to its only files that other folders may import. */
+  readonly entryFiles?: Readonly<Record<string, readonly string[]>>
 }
 
 /** A violation of the import rules. */
@@ -64,7 +66,8 @@ function layerOf(
 }
 
 /** Reports the imports that break a package's rules, import cycles, and files that belong to no layer. */
-export function checkLayers({ root, files = '**/*.ts', layers, limitedTo = {} }: LayeredPackage): Violation[] {
+export function checkLayers(rules: LayeredPackage): Violation[] {
+  const { root, files = '**/*.ts', layers, limitedTo = {}, entryFiles = {} } = rules
   const graph = readGraph(root, files)
   const violations: Violation[] = []
   for (const [file, targets] of graph) {
@@ -77,6 +80,12 @@ export function checkLayers({ root, files = '**/*.ts', layers, limitedTo = {} }:
       if (!file.startsWith(folder)) continue
       for (const target of targets.filter((one) => ![folder, ...allowed].some((entry) => one.startsWith(entry)))) {
         violations.push({ file, message: `imports ${target}, but ${folder} may import only ${allowed.join(', ')}` })
+      }
+    }
+    for (const [folder, entries] of Object.entries(entryFiles)) {
+      if (file.startsWith(folder)) continue
+      for (const target of targets.filter((one) => one.startsWith(folder) && !entries.includes(one))) {
+        violations.push({ file, message: `imports ${target}; use ${entries.join(' or ')}` })
       }
     }
     for (const target of targets) {

@@ -26,7 +26,11 @@ it('`pnpm test` and `pnpm test:slow` together run each test file once', () => {
 })
 
 it.each(['test', 'test:watch'])('`pnpm %s FILE` runs the named files of any tier', (script) => {
-  const files = ['packages/client/src/retry/budget.test.ts', 'scripts/layers.test.ts', 'test/setup/tiers.test.ts']
+  const files = [
+    'packages/client/src/session/retry/budget.test.ts',
+    'scripts/layers.test.ts',
+    'test/setup/tiers.test.ts',
+  ]
   expect(filesOf(script, ...files).sort()).toEqual(files)
 })
 

@@ -10,7 +10,7 @@ import { Waiters } from '../../../packages/client/src/cache/watch/waiters.ts'
 import { Store } from '../../../packages/client/src/cache/store/store.ts'
 import { CollectionPool } from '../../../packages/client/src/cache/views/collection-pool.ts'
 import { SingleFlight } from '../../../packages/client/src/lib/single-flight.ts'
-import type { Fact } from '../../../packages/client/src/session/tracker/facts.ts'
+import type { Fact } from '../../../packages/client/src/facts/facts.ts'
 import type { Violation } from '../sessions/run-log.ts'
 
 export interface PlantedBug {

@@ -2,11 +2,11 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { withResourceVersion } from '../../../packages/client/src/protocol/request-path.ts'
 import { Pin } from '../../../packages/client/src/session/pin/pin.ts'
-import { Call } from '../../../packages/client/src/session/request/call.ts'
-import { ReadCall } from '../../../packages/client/src/session/request/read/read-call.ts'
-import { ConsistentRetry } from '../../../packages/client/src/session/request/read/consistent-retry.ts'
+import { Call } from '../../../packages/client/src/session/call/call.ts'
+import { ReadCall } from '../../../packages/client/src/session/call/read/read-call.ts'
+import { ConsistentRetry } from '../../../packages/client/src/session/call/read/consistent-retry.ts'
 import { CacheHealth } from '../../../packages/client/src/session/tracker/cache-health.ts'
-import { ProbeQueue } from '../../../packages/client/src/retry/probe-queue.ts'
+import { ProbeQueue } from '../../../packages/client/src/session/retry/probe-queue.ts'
 import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { violationsOf } from './judge.ts'
 import { play, playOnMock } from './play.ts'
@@ -126,11 +126,11 @@ function delayRetries() {
   return misreadRetryAfter(20_000)
 }
 
-function misreadRetryAfter(hintMs: number) {
+function misreadRetryAfter(retryAfterMs: number) {
   // oxlint-disable-next-line typescript/unbound-method -- it is applied to the spy's receiver
   const { describeFailure } = ReadCall.prototype
   return vi.spyOn(ReadCall.prototype, 'describeFailure').mockImplementation(function (this: ReadCall<never>, ...args) {
-    Object.assign(args[0].outcome, { hintMs })
+    Object.assign(args[0].outcome, { retryAfterMs })
     return describeFailure.apply(this, args)
   })
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { OrderedWrite } from '../../../packages/client/src/session/request/write/ordered-write.ts'
+import { OrderedWrite } from '../../../packages/client/src/session/call/write/ordered-write.ts'
 import { orderViolationsOf } from './judge.ts'
 import { type History, WRITERS, playWrites } from './play.ts'
 import { LEASE, programOf } from './program.ts'

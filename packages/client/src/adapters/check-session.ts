@@ -1,6 +1,6 @@
 import { closerOf } from '../lib/closer.ts'
 import { describeValue } from '../lib/validate.ts'
-import type { Requester } from '../session/exchange.ts'
+import type { Requester } from '../session/internal.ts'
 
 /**
  * Rejects a missing, misplaced or foreign session when the adapter is set up, rather than on its first request.

@@ -27,7 +27,7 @@ import { KubeClient } from '../api/kube-client.ts'
 import { type Clock, delay } from '../lib/clock.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionOptions } from '../session/options.ts'
-import { mayHaveBeenApplied } from '../session/write-outcome.ts'
+import { mayHaveBeenApplied } from '../failures/write-outcome.ts'
 
 type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>
 

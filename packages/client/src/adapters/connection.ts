@@ -3,7 +3,7 @@
 import type { LinkedSignal } from '../lib/any-signal.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { fieldsOf } from '../lib/thrown.ts'
-import type { RequestOptions } from '../session/options.ts'
+import type { RequestOptions } from '../session/internal.ts'
 import type { TransportResponse } from './http-transport.ts'
 
 /** A client's server, credentials and connections, without its session or its deadline. */

@@ -2,7 +2,7 @@
 import { textOfBytes } from '../lib/platform.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import { type ByteStream, type ChunkSource, textOf } from '../protocol/json-lines.ts'
-import type { CacheBypass } from '../session/exchange.ts'
+import type { CacheBypass } from '../session/internal.ts'
 import { callFetch } from './fetch/call-fetch.ts'
 import { type ResponseHead, createResponse } from './fetch/response.ts'
 import { type Fetch, type TransportTraits, describeTransport, globalFetch, traitsOf } from './fetch/fetch.ts'

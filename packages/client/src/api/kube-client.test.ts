@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { CONFIG_MAPS, type Cluster, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import { type ConfigMap, clientOf } from '../../test/support/kube.ts'
-import { triesOf } from '../session/history.ts'
+import { triesOf } from '../failures/history.ts'
 import { KubeClient } from './kube-client.ts'
 import { KubeError, isConflict, isGone, isNotFound } from './kube-error.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'

@@ -4,7 +4,7 @@ import type { Logger } from '../lib/logger.ts'
 import { messageOf } from '../lib/platform.ts'
 import { BUILD_ID } from '../lib/shared-state.ts'
 import type { WarningSession } from '../lib/warnings.ts'
-import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { FreshReadSession } from '../session/index.ts'
 import type { Priority, QueueObserver } from './queue/work-queue.ts'
 
 /**

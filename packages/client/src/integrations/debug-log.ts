@@ -2,10 +2,8 @@ import { checkSession } from '../adapters/check-session.ts'
 import { monotonicNow } from '../lib/clock.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import { isLoginError } from '../lib/login-errors.ts'
-import type { GiveUpReason, Reason } from '../retry/policy.ts'
-import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { exhaustedLimits } from '../session/request/call-log.ts'
-import type { AttemptEvent, Queue } from '../session/session-events.ts'
+import type { AttemptEvent, FreshReadSession, GiveUpReason, Reason } from '../session/index.ts'
+import { type Queue, exhaustedLimits } from '../session/internal.ts'
 import { errorType, redactUrl } from './redact.ts'
 import { subscribe } from './subscribe.ts'
 
@@ -58,9 +56,9 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
   return subscribe(session, {
     try: onAttempt,
     retry: onAttempt,
-    response({ request, status, error, durationMs, outcome: { kind, hintMs } }) {
+    response({ request, status, error, durationMs, outcome: { kind, retryAfterMs } }) {
       details.set(request, isLoginError(error) ? 'the login failed' : explainResponse(status, kind))
-      const retryAfter = hintMs === undefined ? '' : `, Retry-After ${hintMs} ms`
+      const retryAfter = retryAfterMs === undefined ? '' : `, Retry-After ${retryAfterMs} ms`
       write(request, `${status || errorType(error)} after ${Math.round(durationMs)} ms${retryAfter}`)
     },
     throttled({ request, outcome }) {

@@ -1,5 +1,4 @@
-import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import type { SessionEvents } from '../session/session-events.ts'
+import type { FreshReadSession, SessionEvents } from '../session/index.ts'
 
 /** Adds several listeners to a session. Returns a function that removes them. */
 export function subscribe(session: FreshReadSession, listeners: Partial<SessionEvents>): () => void {

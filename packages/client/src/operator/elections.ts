@@ -1,5 +1,5 @@
 import type { KubeClient } from '../api/kube-client.ts'
-import { isPermanent } from '../retry/classify.ts'
+import { isPermanent } from '../failures/classify.ts'
 import { ELECTION_HOOKS, type ElectionHooks, LeaderElector } from '../controller/election/leader-election.ts'
 import type { Lease } from '../controller/election/lease-lock.ts'
 import { type Problem, publicReason } from '../controller/supervision.ts'

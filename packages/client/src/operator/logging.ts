@@ -2,8 +2,7 @@ import type { ControllerLog } from '../controller/supervision.ts'
 import type { Logger } from '../lib/logger.ts'
 import { messageOf } from '../lib/platform.ts'
 import { type WarningSession, logWarning, shareLoggedWarnings } from '../lib/warnings.ts'
-import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import type { SessionEvents } from '../session/session-events.ts'
+import type { FreshReadSession, SessionEvents } from '../session/index.ts'
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const
 

@@ -7,7 +7,7 @@ import { findMonitor } from '../cache/views/read-monitor.ts'
 import { EventWriter } from '../controller/recorder/event-writer.ts'
 import type { ReconcileEnding, RunObserver, SupervisedRun } from '../controller/supervision.ts'
 import { monotonicNow } from '../lib/clock.ts'
-import type { ResponseEvent } from '../session/session-events.ts'
+import type { ResponseEvent } from '../session/index.ts'
 
 interface MetricsOptions {
   readonly kube: KubeClient

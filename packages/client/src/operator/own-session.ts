@@ -1,5 +1,5 @@
 import type { KubeClient } from '../api/kube-client.ts'
-import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { FreshReadSession } from '../session/index.ts'
 
 /** A client whose requests stay out of the application's events and counters. */
 export function withOwnSession(kube: KubeClient): KubeClient {

@@ -3,7 +3,7 @@ import type { KubeError } from '../api/kube-error.ts'
 import type { Problem } from '../controller/supervision.ts'
 import { delay } from '../lib/clock.ts'
 import { withDeadline } from '../lib/deadline.ts'
-import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { FreshReadSession } from '../session/index.ts'
 import { isAllowedAgain, missingPermission } from './refusals.ts'
 
 const RECHECK_MS = 5000

@@ -12,7 +12,7 @@
 import { showingCaller } from '../lib/caller-stack.ts'
 import { onAbort } from '../lib/signal.ts'
 import { connect } from '../node/connect.ts'
-import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { FreshReadSession } from '../session/index.ts'
 import { guardLogger, redirectWarnings } from './logging.ts'
 import { Operator } from './operator.ts'
 import { type OperatorOptions, resolveOperatorSettings } from './options.ts'

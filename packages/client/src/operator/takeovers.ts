@@ -1,8 +1,8 @@
 import type { KubeClient } from '../api/kube-client.ts'
 import type { SupervisedRun } from '../controller/supervision.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
-import { CHANGED, createFact } from '../session/tracker/facts.ts'
-import { trackerOf } from '../session/tracker/version-tracker.ts'
+import { CHANGED, createFact } from '../facts/facts.ts'
+import { trackerOf } from '../session/internal.ts'
 import type { Rounds } from './rounds.ts'
 import { shardOf } from './shard-assignment.ts'
 

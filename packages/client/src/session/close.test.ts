@@ -8,9 +8,9 @@ import { attachFreshRead } from '../adapters/axios/axios.ts'
 import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { freshReadInterceptor } from '../adapters/undici/undici.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
-import { triesOf } from './history.ts'
+import { triesOf } from '../failures/history.ts'
 import type { SessionOptions } from './options.ts'
-import { mayHaveBeenApplied } from './write-outcome.ts'
+import { mayHaveBeenApplied } from '../failures/write-outcome.ts'
 
 const CLOSED = { code: 'ERR_CLIENT_CLOSED' }
 const PATCH = { method: 'PATCH', body: '{}' }

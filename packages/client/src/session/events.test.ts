@@ -8,7 +8,7 @@ import {
   configMapList,
 } from '../../test/support/stubs/scripted.ts'
 import { BASE, CACHED_OBJECT, LIST, OBJECT, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
-import { triesOf } from './history.ts'
+import { triesOf } from '../failures/history.ts'
 import type { FreshReadSession } from './fresh-read-session.ts'
 import type { SessionEvents } from './session-events.ts'
 
@@ -43,7 +43,7 @@ describe('events', () => {
     const { fetch, session, clock } = setup([response, configMapList('7')])
     const throttled = payloads(session, 'throttled')
     await after(clock, 5000, fetch(LIST))
-    expect(throttled).toMatchObject([{ attempt: 1, outcome: { hintMs: 1000, behind } }])
+    expect(throttled).toMatchObject([{ attempt: 1, outcome: { retryAfterMs: 1000, behind } }])
   })
 
   it.each([

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/support/stubs/scripted.ts'
 import { BASE, CACHED_LIST, LIST, OBJECT, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import { wrapFetch } from '../adapters/fetch/fetch.ts'
-import { triesOf } from './history.ts'
+import { triesOf } from '../failures/history.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 describe('429', () => {

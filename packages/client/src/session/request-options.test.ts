@@ -6,7 +6,7 @@ import { configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { attachFreshRead } from '../adapters/axios/axios.ts'
 import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { KubeClient } from '../api/kube-client.ts'
-import { RetryBudget } from '../retry/budget.ts'
+import { RetryBudget } from './retry/budget.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 const PINS = { [BASE]: { configmaps: '7' } }
@@ -137,7 +137,7 @@ describe('a write is recorded although this throws after its response', () => {
       send,
       read: async () => '',
       isBroken: fail,
-      heard: fail,
+      observeBody: fail,
     }
     await expect(session.request(exchange)).rejects.toBe(failure)
     expect(session.exportPins().servers).toEqual({ [BASE]: { configmaps: '!' } })

@@ -14,7 +14,7 @@ import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 import type { SessionOptions } from './options.ts'
-import { mayHaveBeenApplied } from './write-outcome.ts'
+import { mayHaveBeenApplied } from '../failures/write-outcome.ts'
 
 const baseURL = 'https://cluster.test'
 const LIST = `${baseURL}/api/v1/namespaces/default/configmaps`

@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { defaultEmulatedVersion, FeatureGates } from '@freshread/core'
 import { allowWarning } from '../../../../test/setup/warnings.ts'
-import { triesOf } from '../../src/session/history.ts'
+import { triesOf } from '../../src/failures/history.ts'
 import type { SessionOptions } from '../../src/session/options.ts'
 import { FreshReadSession } from '../../src/session/fresh-read-session.ts'
 import type { Adapter, Call, Result, Subject } from '../support/adapters.ts'

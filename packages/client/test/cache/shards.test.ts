@@ -2,7 +2,7 @@ import type { KubeServerOptions } from '@freshread/mock-server'
 import { describe, expect, it } from 'vitest'
 import { FreshReadSession, Informer } from '../../src/index.ts'
 import { listQuery } from '../../src/integrations/tanstack/tanstack-query.ts'
-import { isInShard, parseShardSelector } from '../../src/protocol/shard-selector.ts'
+import { isInShard, parseShardSelector } from '../../src/api/values/shard-selector.ts'
 import { WEB, labelled, namesOf, setUpCache } from '../support/clusters/cache-setup.ts'
 import { type ConfigMap, clientOf } from '../support/kube.ts'
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeClient } from '../../src/api/kube-client.ts'
 import { type ClientNode, clientNodeVersions } from '../support/client-node-versions.ts'
-import { moveStringData } from '../../src/protocol/string-data.ts'
+import { moveStringData } from '../../src/api/values/string-data.ts'
 import { stubClient } from '../support/stubs/stub-client.ts'
 
 /** Keys that a user may choose, and that client-node renames elsewhere. */

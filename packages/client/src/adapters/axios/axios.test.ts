@@ -11,7 +11,7 @@ import {
   configMapList,
   scriptedFetch,
 } from '../../../test/support/stubs/scripted.ts'
-import { triesOf } from '../../session/history.ts'
+import { triesOf } from '../../failures/history.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'
 import { attachFreshRead } from './axios.ts'

@@ -1,6 +1,6 @@
 import { tryRead } from '../../lib/thrown.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
-import type { CacheBypass } from '../../session/exchange.ts'
+import type { CacheBypass } from '../../session/internal.ts'
 import { type Config, type Transform, usesXhr } from './attempt.ts'
 
 /**

@@ -4,7 +4,7 @@ import { isBlob, isBytes, isWebStream } from '../../lib/platform.ts'
 import { bytesOf } from '../../protocol/body.ts'
 import { type ByteStream, chunksOf } from '../../protocol/json-lines.ts'
 import { cloneValue, toJsonText } from '../../protocol/json.ts'
-import type { Listener } from '../../session/observe-stream.ts'
+import type { Listener } from '../../facts/observe-stream.ts'
 import { cutOffError } from './cut-off.ts'
 import { isNodeStream, observeNodeStream, observeWebStream } from '../streams.ts'
 

@@ -1,5 +1,5 @@
 // Counts the session's retries against axios-retry's limit, so that the two retry loops do not multiply.
-import type { Try } from '../../session/history.ts'
+import type { Try } from '../../failures/history.ts'
 
 /** The options and the count that axios-retry keeps in a request's config. */
 export interface AxiosRetryState {

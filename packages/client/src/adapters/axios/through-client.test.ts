@@ -21,7 +21,7 @@ import { stubClient } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeClient } from '../../api/kube-client.ts'
 import { isNotFound } from '../../api/kube-error.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import { mayHaveBeenApplied } from '../../session/write-outcome.ts'
+import { mayHaveBeenApplied } from '../../failures/write-outcome.ts'
 import { attachFreshRead } from './axios.ts'
 
 const load = async (name: string) => ((await import(name)) as { default: AxiosStatic }).default

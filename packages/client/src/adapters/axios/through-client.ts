@@ -9,7 +9,7 @@ import { isBytes, isWebStream, listOf, messageOf, nodeModule } from '../../lib/p
 import { onAbort } from '../../lib/signal.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { isStreamUrl } from '../../protocol/request-path.ts'
-import { inheritHistory, rememberDoubt } from '../../session/write-outcome.ts'
+import { inheritHistory, rememberDoubt } from '../../failures/write-outcome.ts'
 import type { Connection, ConnectionCall } from '../connection.ts'
 import { RawResponse, toFetchResponse } from '../http-transport.ts'
 import { isNetworkFailure } from '../network-error.ts'

@@ -1,7 +1,7 @@
 import { isBlob, isBytes } from '../../lib/platform.ts'
 import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
-import type { RequestOptions } from '../../session/options.ts'
+import type { RequestOptions } from '../../session/internal.ts'
 import { isStream } from '../streams.ts'
 import { acceptsDispatcher, dispatcherStorage, privateDispatcher, visibleDispatcher } from '../undici/internals.ts'
 

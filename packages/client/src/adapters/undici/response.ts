@@ -2,12 +2,12 @@ import { finished } from 'node:stream/promises'
 import { promisify } from 'node:util'
 import { createGunzip, gunzip } from 'node:zlib'
 import { MAX_BODY_SIZE, bodyTooLarge, bytesOf } from '../../protocol/body.ts'
-import type { Answered } from '../../session/exchange.ts'
-import type { Listener } from '../../session/observe-stream.ts'
+import type { AdapterResponse } from '../../session/internal.ts'
+import type { Listener } from '../../facts/observe-stream.ts'
 import type { CallerController, DispatchHandler, UndiciResponse } from './attempt.ts'
 
 /** A response. `bytes` is set once the session has read the body. `listener` observes the body as the caller reads. */
-export interface UndiciResult extends Answered, UndiciResponse {
+export interface UndiciResult extends AdapterResponse, UndiciResponse {
   bytes?: Uint8Array
   readonly listener?: Listener
 }

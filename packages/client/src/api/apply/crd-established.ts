@@ -1,10 +1,10 @@
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
-import { retryAfterOf } from '../../retry/classify.ts'
-import { SINGLE_ATTEMPT } from '../../session/request-marks.ts'
+import { retryAfterOf } from '../../failures/classify.ts'
+import { SINGLE_ATTEMPT } from '../../session/internal.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { matchFields } from '../resource/selectors.ts'
-import { clientDelay, outlast } from '../transport/outlast.ts'
+import { clientDelay, retryOperation } from '../transport/retry-operation.ts'
 import { objectPath } from '../transport/paths.ts'
 
 export interface CustomResourceDefinition extends KubeObject {
@@ -49,7 +49,7 @@ export function waitUntilEstablished(
       if (isEstablished()) return
       await clientDelay(crds.client, Math.max(RETRY_MS, retryAfterOf(failure, clock.now())), signal)
       const operation = { path: objectPath(crds, '', name), signal, forMs: Infinity }
-      crd = await outlast(crds.client, operation, (call) => crds.get(name, { ...call, consistent: true }))
+      crd = await retryOperation(crds.client, operation, (call) => crds.get(name, { ...call, consistent: true }))
     }
   }
   const describe = (): string => `CRD ${name} to be established (${condition('NamesAccepted')?.message ?? 'no status'})`

@@ -16,7 +16,7 @@
  * The managers in `takeOverFrom` are treated like kubectl's.
  */
 import { type FieldSet, union } from '../../lib/field-set.ts'
-import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../../protocol/field-conflicts.ts'
+import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../values/field-conflicts.ts'
 import { copyJson, parseJson } from '../../protocol/json.ts'
 import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { isSchemaMismatch } from '../../protocol/schema-mismatch.ts'

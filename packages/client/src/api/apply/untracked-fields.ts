@@ -3,7 +3,7 @@
  * the last-applied annotation shows which of them are kubectl's.
  */
 import { type FieldSet, childKeys, isMember } from '../../lib/field-set.ts'
-import { CLIENT_SIDE_APPLY } from '../../protocol/field-conflicts.ts'
+import { CLIENT_SIDE_APPLY } from '../values/field-conflicts.ts'
 import type { ManagedFields } from './managed-fields.ts'
 
 /** The manager to which the server assigns all existing fields when it starts to track an object's `managedFields`. */

@@ -1,6 +1,6 @@
 import { restoreDigits } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { moveStringData } from '../../protocol/string-data.ts'
+import { moveStringData } from '../values/string-data.ts'
 import { checkArguments } from './check-arguments.ts'
 import { type Argument, EditConflictError, invalidCall } from './errors.ts'
 import { mergeTrees } from './merge-trees.ts'

@@ -1,5 +1,5 @@
 import { lastFailureOf, setMessage, withLastFailure } from '../../lib/timeout-error.ts'
-import { isTimeout } from '../../retry/classify.ts'
+import { isTimeout } from '../../failures/classify.ts'
 
 export function describePendingLogin(login: string): string {
   return `${login} has not finished; complete the login`

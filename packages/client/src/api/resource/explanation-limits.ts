@@ -1,6 +1,6 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
-import { SINGLE_ATTEMPT } from '../../session/request-marks.ts'
+import { SINGLE_ATTEMPT } from '../../session/internal.ts'
 import { withDefaultTimeout } from '../transport/default-timeout.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 

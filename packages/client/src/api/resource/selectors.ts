@@ -1,5 +1,5 @@
 import { describeValue, isRecord } from '../../lib/validate.ts'
-import { LABEL_KEY, LABEL_VALUE } from '../../protocol/label-selector.ts'
+import { LABEL_KEY, LABEL_VALUE } from '../values/label-selector.ts'
 
 const FIELD_PATH = /^[\w.-]+$/
 

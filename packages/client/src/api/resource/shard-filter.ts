@@ -2,7 +2,7 @@
 // watches, metadata lists and lists of custom resources never have `shardInfo`. The client therefore checks each object.
 import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeList, KubeObject, WatchEvent } from '../../protocol/kube-types.ts'
-import { type Shard, isInShard, parseShardSelector } from '../../protocol/shard-selector.ts'
+import { type Shard, isInShard, parseShardSelector } from '../values/shard-selector.ts'
 import { type Collection, addressOfCollection } from './observe-listing.ts'
 
 /** Removes the objects of other shards from responses, and warns once per resource if there are any. */

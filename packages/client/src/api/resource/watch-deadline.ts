@@ -1,6 +1,5 @@
 import { monotonicNow, nextTask, startWatchdog } from '../../lib/clock.ts'
-import type { FreshReadSession } from '../../session/fresh-read-session.ts'
-import type { RequestEvent } from '../../session/session-events.ts'
+import type { FreshReadSession, RequestEvent } from '../../session/index.ts'
 
 /** Extra time for the response to begin, because the server may queue a watch before its timeout starts. */
 const OPENING_GRACE_MS = 30_000

@@ -14,7 +14,7 @@ import {
 import { connect } from '../../node/connect.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'
-import { mayHaveBeenApplied } from '../../session/write-outcome.ts'
+import { mayHaveBeenApplied } from '../../failures/write-outcome.ts'
 import { KubeClient } from '../kube-client.ts'
 import type { CallOptions } from './kube-request.ts'
 

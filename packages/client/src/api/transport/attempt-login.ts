@@ -2,7 +2,7 @@ import type { HttpTransport, TransportRequest, TransportResponse } from '../../a
 import { deadlineOf } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { mentionLogin } from '../explain/pending-login.ts'
-import { expectNestedRequests, trackPreparation } from '../../session/request/nested-requests.ts'
+import { expectNestedRequests, trackPreparation } from '../../session/internal.ts'
 
 /**
  * Carries the credentials of one attempt from its login to its requests, so that the session can time the two

@@ -1,7 +1,7 @@
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { causeOf } from '../../lib/timeout-error.ts'
-import { classified, failureOf, isTransient, noResponse } from '../../retry/classify.ts'
-import type { Result } from '../../session/retry-attempts.ts'
+import { classified, failureOf, isTransient, noResponse } from '../../failures/classify.ts'
+import type { Result } from '../../session/internal.ts'
 
 /** Converts the error of a `KubeClient` call to a `Result`, whose outcome tells a retry loop whether to retry. */
 export function failedAttempt(error: unknown, now: number, retriesAnyServerError = false): Result {
@@ -13,6 +13,6 @@ export function failedAttempt(error: unknown, now: number, retriesAnyServerError
 }
 
 /** Whether a long-running loop should retry after this error. Timeouts, 408 and most 5xx count as transient. */
-export function canOutlast(error: unknown): boolean {
+export function isTransientError(error: unknown): boolean {
   return isTransient(failedAttempt(error, 0, true).outcome)
 }

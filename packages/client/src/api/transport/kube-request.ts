@@ -1,8 +1,7 @@
 import type { CallLimits } from '../../lib/deadline.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
-import type { FreshReadSession } from '../../session/fresh-read-session.ts'
-import type { RequestOptions } from '../../session/options.ts'
+import type { FreshReadSession, RequestOptions } from '../../session/index.ts'
 import type { WebSocketConnection } from './websocket/websocket.ts'
 
 /** Options that every call accepts. */

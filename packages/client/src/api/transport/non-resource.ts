@@ -3,7 +3,7 @@ import { withDeadline } from '../../lib/deadline.ts'
 import { sessionOptions } from './call-options.ts'
 import { withDefaultTimeout } from './default-timeout.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
-import { outlast } from './outlast.ts'
+import { retryOperation } from './retry-operation.ts'
 
 /**
  * GETs a path such as `/api/v1`, with retries. The session does not retry such URLs by itself, because it cannot
@@ -21,7 +21,7 @@ export function getNonResource<T>(
   // One deadline covers all attempts, so disable the client's default timeout for each single attempt.
   const attemptLimits = limits.timeoutMs !== undefined && { timeoutMs: Infinity }
   const get = (signal: AbortSignal | undefined): Promise<T> =>
-    outlast(client, { path, signal, options }, () => client.request<T>(request, { signal, ...attemptLimits }))
+    retryOperation(client, { path, signal, options }, () => client.request<T>(request, { signal, ...attemptLimits }))
   return showingCaller(
     withDeadline(client.session.options.clock, limits, get, () => `GET ${path}`),
     limits.signal,

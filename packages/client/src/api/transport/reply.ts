@@ -18,8 +18,8 @@ import {
   lineBatches,
   textOf,
 } from '../../protocol/json-lines.ts'
-import { type Listener, isWatchListener } from '../../session/observe-stream.ts'
-import { inheritHistory } from '../../session/write-outcome.ts'
+import { type Listener, isWatchListener } from '../../facts/observe-stream.ts'
+import { inheritHistory } from '../../failures/write-outcome.ts'
 import { bindNodeStream, bindReader } from './bound-body.ts'
 import type { BoundCall } from './lifetime.ts'
 import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, withProgress } from './reply-content.ts'

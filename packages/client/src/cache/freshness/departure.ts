@@ -1,4 +1,4 @@
-import type { ChangedState, Fact, ObjectState } from '../../session/tracker/facts.ts'
+import type { ChangedState, Fact, ObjectState } from '../../facts/facts.ts'
 import type { Selector } from './selector.ts'
 
 /** Records that an object has left a selection. It was either deleted, or no longer matches the selector. */

@@ -22,8 +22,8 @@ import {
   idOf,
   keyOf,
   subjectOfKey,
-} from '../../session/tracker/facts.ts'
-import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
+} from '../../facts/facts.ts'
+import type { VersionTracker } from '../../session/internal.ts'
 import { subjectOf } from '../store/object-key.ts'
 import type { Departure } from './departure.ts'
 import type { FactSnapshot } from './fact-log.ts'

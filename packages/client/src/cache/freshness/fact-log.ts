@@ -1,4 +1,4 @@
-import type { Fact } from '../../session/tracker/facts.ts'
+import type { Fact } from '../../facts/facts.ts'
 
 export type FactTest = (fact: Fact) => boolean
 

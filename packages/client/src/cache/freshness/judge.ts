@@ -34,9 +34,9 @@
 import { digest } from '../../lib/digest.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { labelRequirements, meetsRequirement } from '../../protocol/label-selector.ts'
+import { labelRequirements, meetsRequirement } from '../../api/values/label-selector.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
-import type { Attributes } from '../../session/tracker/attributes.ts'
+import type { Attributes } from '../../facts/attributes.ts'
 import {
   type ChangedState,
   type Fact,
@@ -50,8 +50,8 @@ import {
   selectorIdOf,
   subjectOfKey,
   versionOf,
-} from '../../session/tracker/facts.ts'
-import { listedName, objectState } from '../../session/request/response-state.ts'
+} from '../../facts/facts.ts'
+import { listedName, objectState } from '../../facts/response-state.ts'
 import { type ReadScope, selectorsOf } from './read-scope.ts'
 import { type Match, Selector } from './selector.ts'
 import { subjectOf } from '../store/object-key.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { stateOfListing } from '../../session/request/response-state.ts'
-import { type Fact, type ListingState, createFact } from '../../session/tracker/facts.ts'
+import { stateOfListing } from '../../facts/response-state.ts'
+import { type Fact, type ListingState, createFact } from '../../facts/facts.ts'
 import { ScopeTree, hasUnconfirmedChange } from '../../session/tracker/scope-tree.ts'
 import type { Follower } from '../../session/tracker/version-tracker.ts'
 import type { Judge } from './judge.ts'

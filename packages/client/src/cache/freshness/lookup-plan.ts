@@ -7,7 +7,7 @@
 // Each scope has at most one request in flight. A read cannot use a request that was sent before the changes that it
 // must reflect. It waits for that request to end, and then checks the store again.
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { type Fact, keyOf } from '../../session/tracker/facts.ts'
+import { type Fact, keyOf } from '../../facts/facts.ts'
 import type { Finding, Goal, GoalJudge } from './goal.ts'
 import { type ReadScope, scopeKey } from './read-scope.ts'
 import type { RequestNeeds, ServerReads } from './server-reads.ts'

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { versionOf } from '../../session/tracker/facts.ts'
+import { versionOf } from '../../facts/facts.ts'
 import type { Waiters } from '../watch/waiters.ts'
 import type { Finding, Goal } from './goal.ts'
 import { LookupPlan, type LookupSources } from './lookup-plan.ts'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { type Fact, createFact } from '../../session/tracker/facts.ts'
+import { type Fact, createFact } from '../../facts/facts.ts'
 import type { FactSnapshot } from './fact-log.ts'
 import { MAX_PENDING_OBJECTS, PendingFacts } from './pending-facts.ts'
 

@@ -1,5 +1,5 @@
-import { type Fact, type Subject, foldFacts, keyOf, mergeFact, slotOf } from '../../session/tracker/facts.ts'
-import { SweepSchedule, itemBytes, overBudget } from '../../session/tracker/item-budget.ts'
+import { type Fact, type Subject, foldFacts, keyOf, mergeFact, slotOf } from '../../facts/facts.ts'
+import { SweepSchedule, itemBytes, listingsToDrop } from '../../facts/item-memory.ts'
 import { concat } from '../store/sorted-map.ts'
 import { FactLog, type FactSnapshot } from './fact-log.ts'
 
@@ -86,12 +86,12 @@ export class PendingFacts {
     return unmet
   }
 
-  /** Drops recorded lists that the store has caught up with, and summarizes lists that exceed the memory budget. */
+  /** Drops recorded lists that the store has caught up with, and summarizes lists that exceed the memory limit. */
   #sweepListings(): void {
     // Compare versions first, to avoid a slow `isMet` call: checking a newer list scans the whole store.
     const isPassed = (fact: Fact): boolean => itemBytes(fact) > 0 && this.#store.hasReached(fact.state.version)
     this.#discardMet(factsIn(this.#others).filter(isPassed))
-    this.#fold([...overBudget(factsIn(this.#others), this.#store.size)])
+    this.#fold([...listingsToDrop(factsIn(this.#others), this.#store.size)])
     this.#log.compact()
   }
 

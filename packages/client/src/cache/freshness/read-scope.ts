@@ -1,4 +1,4 @@
-import { type Selectors, type Subject, keyOf } from '../../session/tracker/facts.ts'
+import { type Selectors, type Subject, keyOf } from '../../facts/facts.ts'
 
 /** The part of a view that one read covers. */
 export interface ReadScope extends Subject {

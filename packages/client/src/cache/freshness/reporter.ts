@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { stateOfAbsence } from '../../session/request/response-state.ts'
-import { type Fact, type Selectors, createFact } from '../../session/tracker/facts.ts'
+import { stateOfAbsence } from '../../facts/response-state.ts'
+import { type Fact, type Selectors, createFact } from '../../facts/facts.ts'
 import type { Finding, Goal } from './goal.ts'
 import type { SessionFeed } from './session-feed.ts'
 

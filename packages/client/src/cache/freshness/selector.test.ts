@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { attributesOf, keepFields } from '../../session/tracker/attributes.ts'
-import { type Selectors, createFact } from '../../session/tracker/facts.ts'
+import { attributesOf, keepFields } from '../../facts/attributes.ts'
+import { type Selectors, createFact } from '../../facts/facts.ts'
 import { factsForToken } from '../../session/token/token-facts.ts'
 import { Selector, selectedFields } from './selector.ts'
 

@@ -1,8 +1,8 @@
 import { digest } from '../../lib/digest.ts'
-import { type LabelRequirement, labelTerms, meetsRequirement, parseLabelTerm } from '../../protocol/label-selector.ts'
-import { type Shard, parseShardSelector } from '../../protocol/shard-selector.ts'
-import { type Attributes, fieldKey, hashAttribute } from '../../session/tracker/attributes.ts'
-import type { Selectors, Subject } from '../../session/tracker/facts.ts'
+import { type LabelRequirement, labelTerms, meetsRequirement, parseLabelTerm } from '../../api/values/label-selector.ts'
+import { type Shard, parseShardSelector } from '../../api/values/shard-selector.ts'
+import { type Attributes, fieldKey, hashAttribute } from '../../facts/attributes.ts'
+import type { Selectors, Subject } from '../../facts/facts.ts'
 
 /** Whether an object matches a selector. `undefined` means that only the server can decide. */
 export type Match = boolean | undefined

@@ -3,18 +3,10 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { clusterKey, resourceKey } from '../../protocol/cluster.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer } from '../../protocol/resource-version.ts'
-import {
-  CHANGED,
-  type Fact,
-  type ObjectState,
-  type Subject,
-  createFact,
-  idOf,
-  keyOf,
-} from '../../session/tracker/facts.ts'
-import { type Address, storageGroup } from '../../session/tracker/scope-tree.ts'
-import type { SessionEvents } from '../../session/session-events.ts'
-import { type Follower, type VersionTracker, trackerOf } from '../../session/tracker/version-tracker.ts'
+import { CHANGED, type Fact, type ObjectState, type Subject, createFact, idOf, keyOf } from '../../facts/facts.ts'
+import { type Address, storageGroup } from '../../facts/address.ts'
+import type { SessionEvents } from '../../session/index.ts'
+import { type Follower, type VersionTracker, trackerOf } from '../../session/internal.ts'
 import type { Departure } from './departure.ts'
 import { type Judge, overlaps } from './judge.ts'
 import { LookupResults } from './lookup-results.ts'

@@ -1,7 +1,7 @@
 import { LruMap } from '../../lib/lru-map.ts'
 import { sharedState } from '../../lib/shared-state.ts'
-import type { Fact, ListingState } from '../../session/tracker/facts.ts'
-import type { Follower, VersionTracker } from '../../session/tracker/version-tracker.ts'
+import type { Fact, ListingState } from '../../facts/facts.ts'
+import type { Follower, VersionTracker } from '../../session/internal.ts'
 import type { Departure } from './departure.ts'
 
 /** When this process first saw a fact, and what checking it has cost. All copies of a fact share one record. */

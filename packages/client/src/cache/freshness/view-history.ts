@@ -8,8 +8,8 @@ import {
   createFact,
   hashedKeyOf,
   selectorIdOf,
-} from '../../session/tracker/facts.ts'
-import { overBudget } from '../../session/tracker/item-budget.ts'
+} from '../../facts/facts.ts'
+import { listingsToDrop } from '../../facts/item-memory.ts'
 import type { Departure } from './departure.ts'
 
 /** A watch event, or a list that advanced the store from the version `from` to `version`. */
@@ -65,8 +65,8 @@ export class ViewHistory {
     this.#lists.push(fact)
     // Other views cannot tell what changed from a list without items. The history then has a gap, so discard all of it.
     if (!listing.items) this.trim(() => true)
-    // Drop lists that exceed the memory budget. Otherwise one lagging informer would keep every list in memory.
-    for (const { state } of overBudget(this.#lists, count)) this.trim((each) => !isNewer(each, state.version))
+    // Drop lists that exceed the memory limit. Otherwise one lagging informer would keep every list in memory.
+    for (const { state } of listingsToDrop(this.#lists, count)) this.trim((each) => !isNewer(each, state.version))
     this.#summarize(fact, { version, newest, count })
   }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { labelRequirements } from '../../protocol/label-selector.ts'
+import { labelRequirements } from '../../api/values/label-selector.ts'
 import { Catalog, MAX_LABEL_INDEXES } from './catalog.ts'
 
 /** 2,000 objects in 20 namespaces. Each app has ten objects in every namespace. */

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { type LabelRequirement, labelValue } from '../../protocol/label-selector.ts'
+import { type LabelRequirement, labelValue } from '../../api/values/label-selector.ts'
 import { inServerOrder } from './object-key.ts'
 import { type Range, SortedMap, concat } from './sorted-map.ts'
 

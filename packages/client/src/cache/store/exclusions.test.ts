@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { digest } from '../../lib/digest.ts'
-import { CHANGED, createFact } from '../../session/tracker/facts.ts'
+import { CHANGED, createFact } from '../../facts/facts.ts'
 import { Exclusions } from './exclusions.ts'
 
 const A = { namespace: 'shop', name: 'a' }

@@ -1,7 +1,7 @@
 import { digest } from '../../lib/digest.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
-import { type Fact, type Subject, hashedKeyOf, keyOf } from '../../session/tracker/facts.ts'
+import { type Fact, type Subject, hashedKeyOf, keyOf } from '../../facts/facts.ts'
 
 interface Exclusion {
   /** Versions up to this one are excluded. */

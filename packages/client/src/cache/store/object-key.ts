@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { type Subject, keyOf } from '../../session/tracker/facts.ts'
+import { type Subject, keyOf } from '../../facts/facts.ts'
 
 export function subjectOf({ metadata }: KubeObject): Subject {
   return { namespace: metadata?.namespace ?? '', name: metadata?.name ?? '' }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { bookmark, item } from '../../../test/support/stubs/manual-server.ts'
 import { digest } from '../../lib/digest.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { CHANGED, createFact } from '../../session/tracker/facts.ts'
+import { CHANGED, createFact } from '../../facts/facts.ts'
 import { storeKey } from './object-key.ts'
 import { Store, type StoreEvent } from './store.ts'
 

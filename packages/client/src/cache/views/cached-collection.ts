@@ -2,7 +2,7 @@ import { Discovery } from '../../api/resource/discovery.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { CallOptions } from '../../api/transport/kube-request.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import type { LabelRequirement } from '../../protocol/label-selector.ts'
+import type { LabelRequirement } from '../../api/values/label-selector.ts'
 import type { ReadContext, ReadPolicy } from '../freshness/cached-reads.ts'
 import type { Freshness } from '../freshness/freshness.ts'
 import type { ReadScope } from '../freshness/read-scope.ts'
@@ -10,7 +10,7 @@ import { IS_VIEW } from '../informer-options.ts'
 import { Informer, type InformerOptions, internalsOf } from '../informer.ts'
 import { inServerOrder } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
-import { isPermanent } from '../../retry/classify.ts'
+import { isPermanent } from '../../failures/classify.ts'
 
 /** The filters of a list from a view, other than its namespace. */
 export interface ListQuery {

@@ -14,7 +14,7 @@ import {
   mergeFacts,
   subjectOfKey,
   versionOf,
-} from '../../session/tracker/facts.ts'
+} from '../../facts/facts.ts'
 import { type Judge, mayApply } from '../freshness/judge.ts'
 import type { Selector } from '../freshness/selector.ts'
 import { subjectOf } from '../store/object-key.ts'

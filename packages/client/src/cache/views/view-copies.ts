@@ -3,7 +3,7 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { transportOf } from '../../api/transport/transport.ts'
 import { digest } from '../../lib/digest.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { identityKey } from '../../session/request/read/identity-key.ts'
+import { identityKey } from '../../lib/identity-key.ts'
 import type { InformerOptions } from '../informer.ts'
 
 interface Watched<T extends KubeObject> {

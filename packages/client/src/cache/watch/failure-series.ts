@@ -1,6 +1,6 @@
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
-import { isPermanent } from '../../retry/classify.ts'
+import { isPermanent } from '../../failures/classify.ts'
 import { HEALTHY_MS } from './reconnects.ts'
 import type { ReflectorEvent } from './reflector.ts'
 

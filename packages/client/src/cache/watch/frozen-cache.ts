@@ -14,7 +14,7 @@ import { KubeError } from '../../api/kube-error.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { lastFailureOf } from '../../lib/timeout-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { isVersionTooLarge } from '../../retry/classify.ts'
+import { isVersionTooLarge } from '../../failures/classify.ts'
 import type { ListWatch } from './list-watch.ts'
 
 /** Half of the three seconds for which the server waits for its cache. */

@@ -10,7 +10,7 @@
 // If the last list had no version, `watch` lists before it resumes. Such a server may start each watch from the present,
 // as OpenShift does for Projects, so the watch alone would lose changes.
 import { KubeError } from '../../api/kube-error.ts'
-import { type Outcome, isTransient } from '../../retry/classify.ts'
+import { type Outcome, isTransient } from '../../failures/classify.ts'
 import { WatchListIgnored } from './watch-list-load.ts'
 
 /** The resourceVersion of a consistent read. */

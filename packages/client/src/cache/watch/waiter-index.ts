@@ -1,5 +1,5 @@
 import { isOlder } from '../../protocol/resource-version.ts'
-import { type Subject, hashedKeyOf } from '../../session/tracker/facts.ts'
+import { type Subject, hashedKeyOf } from '../../facts/facts.ts'
 import { SortedMap } from '../store/sorted-map.ts'
 
 /** A waiter cannot proceed until `object` changes, or the store reaches `version`. */

@@ -13,9 +13,9 @@ import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { registerTerm } from '../../registries/terms.ts'
-import { Backoff, BriefFailures } from '../../retry/backoff.ts'
-import { retryAfterOf } from '../../retry/classify.ts'
-import type { ResolvedOptions } from '../../session/options.ts'
+import { Backoff, BriefFailures } from '../../failures/backoff.ts'
+import { retryAfterOf } from '../../failures/classify.ts'
+import type { ResolvedOptions } from '../../session/index.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
 import { type Lease, LeaseLock, type LockHooks, isLostRace } from './lease-lock.ts'
 import type { Stopwatch } from './stopwatch.ts'
@@ -280,7 +280,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       const failed = failedAttempt(error, this.#environment.clock.now())
       const outcome = this.#lock.retried.outcomeOf(failed.outcome)
       const briefMs = this.#briefFailures.next(error, outcome)
-      const askedMs = outcome.hintMs || undefined
+      const askedMs = outcome.retryAfterMs || undefined
       // A leader waits exactly as long as Retry-After says. `briefMs` adds jitter, so leadership could expire during
       // that delay.
       this.#retryMs = this.isLeader ? (askedMs ?? briefMs) : (briefMs ?? askedMs)

@@ -4,9 +4,9 @@ import type { ResourceClient, WriteOptions } from '../../api/resource/resource-c
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { microTime } from '../../protocol/timestamp.ts'
-import { retryAfterOf } from '../../retry/classify.ts'
-import { RetriedRequest } from '../../session/request/retried-request.ts'
+import { microTime } from '../../api/values/timestamp.ts'
+import { retryAfterOf } from '../../failures/classify.ts'
+import { RetriedRequest } from '../../session/internal.ts'
 import { type Stopwatch, startStopwatch } from './stopwatch.ts'
 
 /** The fields of a Lease that an election uses. */

@@ -1,4 +1,4 @@
-import { timestamp } from '../../protocol/timestamp.ts'
+import { timestamp } from '../../api/values/timestamp.ts'
 
 /** An entry of `status.conditions`. */
 export interface StatusCondition {

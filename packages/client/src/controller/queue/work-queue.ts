@@ -1,6 +1,6 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
-import { doubled } from '../../retry/backoff.ts'
-import { retryAfterOf } from '../../retry/classify.ts'
+import { doubled } from '../../failures/backoff.ts'
+import { retryAfterOf } from '../../failures/classify.ts'
 import { KeyQueue } from './key-queue.ts'
 import { RetryLimiter } from './retry-limiter.ts'
 

@@ -7,7 +7,7 @@ import type { Clock } from '../../lib/clock.ts'
 import { describeValue, ofType, validateOptions } from '../../lib/validate.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { Backoff } from '../../retry/backoff.ts'
+import { Backoff } from '../../failures/backoff.ts'
 
 /** The part of a view that does not depend on its kind. */
 export interface AnyView extends Pick<CacheView<KubeObject>, 'id' | 'subscribe' | 'getSnapshot'> {

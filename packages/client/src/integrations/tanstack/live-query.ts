@@ -1,6 +1,6 @@
 import type { DefaultError, QueryClient } from '@tanstack/query-core'
 import type { CacheView } from '../../cache/views/cache-view.ts'
-import { isPermanent } from '../../retry/classify.ts'
+import { isPermanent } from '../../failures/classify.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type LiveObjectOptions, checkView, findObject, missingNamespace, namespaceOf } from '../live/view.ts'
 import type { KubeQuery } from './tanstack-query.ts'

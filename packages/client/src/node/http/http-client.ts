@@ -6,7 +6,7 @@ import { isIdentityHeader, isImpersonationHeader } from '../../api/transport/ide
 import type { WebSocketLike } from '../../api/transport/websocket/websocket.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { MAX_REDIRECTS, redirectTarget, turnsIntoGet } from '../../protocol/redirect.ts'
-import { markUnsent } from '../../retry/unsent.ts'
+import { markUnsent } from '../../failures/unsent.ts'
 import type { ConnectionProfile } from '../profile.ts'
 import { hasCertificate, withoutCertificate } from './client-certificate.ts'
 import { connectionError } from './errors.ts'

@@ -1,7 +1,7 @@
 import type { ClientRequest } from 'node:http'
 import type { Socket } from 'node:net'
 import type { WebSocket } from 'ws'
-import { markUnsent } from '../../retry/unsent.ts'
+import { markUnsent } from '../../failures/unsent.ts'
 import { dial } from './dial.ts'
 import { connectionError } from './errors.ts'
 import { MAX_RESPONSE_HEADER_BYTES } from './limits.ts'

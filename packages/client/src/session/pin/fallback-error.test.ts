@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
 import { CACHED_OBJECT, LIST, PINNED_GET, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
 import { NOT_YET, STORAGE_BEHIND, configMap } from '../../../test/support/stubs/scripted.ts'
-import { triesOf } from '../history.ts'
+import { triesOf } from '../../failures/history.ts'
 import type { RequestOptions } from '../options.ts'
 
 const ERROR = { fallback: 'error' } as const

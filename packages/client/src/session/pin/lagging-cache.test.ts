@@ -18,7 +18,7 @@ import {
   setup,
   write,
 } from '../../../test/support/stubs/scripted-session.ts'
-import { triesOf } from '../history.ts'
+import { triesOf } from '../../failures/history.ts'
 
 describe('ResourceVersionTooLarge', () => {
   it('is retried for a GET until maxWaitMs, which then drops its pin', async () => {

@@ -19,7 +19,7 @@ import { KubeClient } from '../../api/kube-client.ts'
 import { freshReadToken } from '../../integrations/middleware/token-middleware.ts'
 import { type Clock, delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
-import { triesOf } from '../history.ts'
+import { triesOf } from '../../failures/history.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 
 const OK = configMap('a', '7')

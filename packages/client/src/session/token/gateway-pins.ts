@@ -2,7 +2,7 @@
 // store the cluster's writes in that resource's pin, and the tokens of releases up to 0.13.0 mark them there.
 import { resourceKey } from '../../protocol/cluster.ts'
 import { gatewayOf } from '../../protocol/request-path.ts'
-import type { Address } from '../tracker/scope-tree.ts'
+import type { Address } from '../../facts/address.ts'
 
 /** Returns the clusters whose pins cover all of the sender's writes. */
 export function coveredClusters(pins: readonly Address[]): Set<string> {

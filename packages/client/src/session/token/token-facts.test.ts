@@ -2,7 +2,7 @@ import { array, assert, constantFrom, dictionary, property, record, string, tupl
 import { expect, it } from 'vitest'
 import { digest } from '../../lib/digest.ts'
 import { isOlder } from '../../protocol/resource-version.ts'
-import { type State, createFact, versionOf } from '../tracker/facts.ts'
+import { type State, createFact, versionOf } from '../../facts/facts.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 import { decodeFacts } from './token-facts.ts'
 import { trackerOf } from '../tracker/version-tracker.ts'

@@ -18,7 +18,7 @@
  */
 import { digest } from '../../lib/digest.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
-import { ATTRIBUTE_HASH_LENGTH, type Attributes, hashAttribute } from '../tracker/attributes.ts'
+import { ATTRIBUTE_HASH_LENGTH, type Attributes, hashAttribute } from '../../facts/attributes.ts'
 import {
   type ChangedState,
   FINGERPRINT_LENGTH,
@@ -31,7 +31,7 @@ import {
   idOf,
   mergeFacts,
   versionOf,
-} from '../tracker/facts.ts'
+} from '../../facts/facts.ts'
 
 const PAIR = new RegExp(`(.{${ATTRIBUTE_HASH_LENGTH}})(.{${ATTRIBUTE_HASH_LENGTH}})`, 'g')
 /** The maximum number of attributes per object in a shortened token. 32 attributes fill almost half of a token. */

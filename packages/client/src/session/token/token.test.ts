@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { digest } from '../../lib/digest.ts'
 import { isOlder } from '../../protocol/resource-version.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
-import { type Fact, type State, createFact, versionOf } from '../tracker/facts.ts'
-import type { Address } from '../tracker/scope-tree.ts'
+import { type Fact, type State, createFact, versionOf } from '../../facts/facts.ts'
+import type { Address } from '../../facts/address.ts'
 import { trackerOf } from '../tracker/version-tracker.ts'
 
 const MAPS = { cluster: 'https://kube.test', resource: 'configmaps', namespace: 'default' }

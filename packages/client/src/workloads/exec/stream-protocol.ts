@@ -8,7 +8,7 @@
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
-import { asStatus } from '../../retry/classify.ts'
+import { asStatus } from '../../failures/classify.ts'
 import type { HandshakeResponse } from '../../api/transport/websocket/handshake-response.ts'
 import { HandshakeError, type WebSocketConnection } from '../../api/transport/websocket/websocket.ts'
 import { PROTOCOL_V4, PROTOCOL_V5 } from '../../api/transport/websocket/subprotocols.ts'

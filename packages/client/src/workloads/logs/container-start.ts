@@ -3,9 +3,9 @@ import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'
-import { type Schedule, doubled } from '../../retry/backoff.ts'
+import { type Schedule, doubled } from '../../failures/backoff.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
-import { ENDLESS, outlast, timeOfWait } from '../../api/transport/outlast.ts'
+import { ENDLESS, retryOperation, timeOfWait } from '../../api/transport/retry-operation.ts'
 import { onLastingOutage } from './lasting-outage.ts'
 import { objectPath } from '../../api/transport/paths.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
@@ -43,7 +43,7 @@ export function waitForContainer(
     for (let polls = 0; ; polls++) {
       const rules = polls === 0 ? { forMs: timeOfWait(client, limits.timeoutMs) } : { ...ENDLESS, wasAllowed: true }
       const operation = { ...rules, path, signal, onDelay: onLastingOutage(clock, warn) }
-      const pod = await outlast(client, operation, (call) => abortable(readPod(pods, name, call), ended))
+      const pod = await retryOperation(client, operation, (call) => abortable(readPod(pods, name, call), ended))
       const container = given || defaultContainerOf(pod)
       // Do not wait for an unknown container. The log request then fails with an error that lists the valid names.
       if (!containerNames(pod).includes(container ?? '') || !isUnstarted(pod, container)) return

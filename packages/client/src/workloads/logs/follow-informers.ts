@@ -1,9 +1,9 @@
 // The watches of `followLogs`. They outlast an outage, but fail the call if a permission or the resource is missing.
 import type { ResourceClient, Selection } from '../../api/resource/resource-client.ts'
-import { canOutlast } from '../../api/transport/failed-attempt.ts'
+import { isTransientError } from '../../api/transport/failed-attempt.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { isPermanent } from '../../retry/classify.ts'
-import { StartUpGrace } from '../../retry/start-up.ts'
+import { isPermanent } from '../../failures/classify.ts'
+import { StartUpGrace } from '../../failures/start-up.ts'
 import { Informer, internalsOf } from '../../cache/informer.ts'
 import { Waiters } from '../../cache/watch/waiters.ts'
 import type { FollowContext } from './follow-context.ts'
@@ -27,7 +27,7 @@ export function startInformer<T extends KubeObject>(
   })
   // A restarting server can briefly return 403s, so renew the grace period for retrying them after each outage. Do this
   // on `connect`, because a short outage emits no `error` event.
-  informer.on('connect', () => canOutlast(connection.lastFailure) && grace.renew())
+  informer.on('connect', () => isTransientError(connection.lastFailure) && grace.renew())
   informer.on('error', (error) => {
     if (context.shouldRetry(error, grace) || !isPermanent(error)) onFailure({ error })
     else context.fail(error)

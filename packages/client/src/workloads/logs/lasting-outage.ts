@@ -1,5 +1,5 @@
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
-import type { Result } from '../../session/retry-attempts.ts'
+import type { Result } from '../../session/internal.ts'
 
 /** Longer than a normal restart of the server. */
 const LASTING_MS = 60_000

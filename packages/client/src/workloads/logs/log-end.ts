@@ -12,7 +12,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import { KubeError } from '../../api/kube-error.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
-import { canOutlast } from '../../api/transport/failed-attempt.ts'
+import { isTransientError } from '../../api/transport/failed-attempt.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import type { ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
 import { containerStatusOf, isUnstarted, mayRestart, startTimeOf } from '../status/container-status.ts'
@@ -189,7 +189,7 @@ class LogEndCheck {
       ({ nodeError }) => !nodeError || hasStopped,
       (error: unknown) => {
         hasSecondStreamFailed = true
-        if (canOutlast(error)) this.#nodeFailure ??= error
+        if (isTransientError(error)) this.#nodeFailure ??= error
         return hasStopped
       },
     )
@@ -210,7 +210,7 @@ class LogEndCheck {
     } catch (error) {
       signal.throwIfAborted()
       if (error instanceof KubeError && error.status && error.code >= 500) this.#nodeFailure ??= error
-      return canOutlast(error) ? 'unrelated' : 'removed'
+      return isTransientError(error) ? 'unrelated' : 'removed'
     }
   }
 
@@ -268,7 +268,7 @@ async function readPodIfPossible(
     return await readPod(pods, name, { signal })
   } catch (error) {
     const code = error instanceof KubeError ? error.code : 0
-    if (signal?.aborted || canOutlast(error) || code === 401) throw error
+    if (signal?.aborted || isTransientError(error) || code === 401) throw error
     if (code === 403) {
       logWarning(
         pods.client.session,

@@ -1,7 +1,7 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { ownError } from '../../lib/caller-stack.ts'
 import { describeValue } from '../../lib/validate.ts'
-import { deletedIdentity } from '../../protocol/deleted-identity.ts'
+import { deletedIdentity } from '../../api/values/deleted-identity.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { describeState } from '../status/object-state.ts'
 import type { WaitGoal } from './tracked-object.ts'

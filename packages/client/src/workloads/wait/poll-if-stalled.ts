@@ -1,4 +1,4 @@
-import { outlast } from '../../api/transport/outlast.ts'
+import { retryOperation } from '../../api/transport/retry-operation.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { startWatchdog } from '../../lib/clock.ts'
@@ -38,7 +38,7 @@ export function pollIfStalled<T extends KubeObject>(
     const poll = async (): Promise<void> => {
       if (!mayPoll()) return void (cancel = schedule())
       const operation = { path: collectionPath(resource, namespace), signal, forMs: Infinity }
-      const list = await outlast(client, operation, (call) =>
+      const list = await retryOperation(client, operation, (call) =>
         resource.list({ ...selection, ...call, consistent: true }).all(),
       ).catch(() => undefined)
       // A failure ends only the polling, because a role without `list` can still finish the WatchList.

@@ -1,6 +1,6 @@
 import { isNotFound, isUnknownPath } from '../../api/kube-error.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import { outlast } from '../../api/transport/outlast.ts'
+import { retryOperation } from '../../api/transport/retry-operation.ts'
 import { objectPath } from '../../api/transport/paths.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { ownSignal } from '../../lib/deadline.ts'
@@ -63,7 +63,7 @@ export class TrackedObject<T extends KubeObject> {
     const operation = { path: objectPath(resource, resource.namespace, name), signal, forMs, onDelay }
     try {
       return this.check(
-        await outlast(resource.client, operation, (call) => resource.get(name, { ...call, consistent: true })),
+        await retryOperation(resource.client, operation, (call) => resource.get(name, { ...call, consistent: true })),
       )
     } catch (error) {
       if (!isNotFound(error) || isUnknownPath(error)) throw error

@@ -2,7 +2,7 @@ import type { KubeError } from '../../api/kube-error.ts'
 import { namespaceNotFound } from '../../api/resource/missing-namespace.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { failureOf } from '../../retry/classify.ts'
+import { failureOf } from '../../failures/classify.ts'
 import type { WatchStatus } from '../../cache/watch/watch-status.ts'
 
 /** Records the states and errors that a wait has seen. `TrackedObject` updates it, and `WaitDiagnosis` describes it. */

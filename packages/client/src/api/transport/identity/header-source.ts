@@ -1,7 +1,7 @@
 import { ownError } from '../../../lib/caller-stack.ts'
 import { abortable } from '../../../lib/deadline.ts'
-import { trackPreparation } from '../../../session/request/nested-requests.ts'
-import { doubtOf, rememberDoubt } from '../../../session/write-outcome.ts'
+import { trackPreparation } from '../../../session/internal.ts'
+import { doubtOf, rememberDoubt } from '../../../failures/write-outcome.ts'
 import { addImpersonationHeader, isImpersonationHeader } from './identity-headers.ts'
 import { KubeError } from '../../kube-error.ts'
 

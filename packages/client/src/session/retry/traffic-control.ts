@@ -1,0 +1,159 @@
+// Connects one call to the state that it shares with others: the retry budget, the queues and the cluster's state.
+import type { Clock } from '../../lib/clock.ts'
+import { logWarning } from '../../lib/warnings.ts'
+import { withoutUserInfo } from '../../protocol/user-info.ts'
+import { type RetryBudget, waitersBucket } from './budget.ts'
+import { type TimeLimits, type CallTime, endBeforeTimeout } from './call-time.ts'
+import { type AttemptResponse, asksToWait, isUnreachable } from '../../failures/classify.ts'
+import { type ClusterState, clusterStateOf } from './cluster-state.ts'
+import type { ServerState } from './decide.ts'
+import { describeOutage } from './outage-cause.ts'
+import { StartUpGrace } from '../../failures/start-up.ts'
+import type { Delay, Pacing } from './policy.ts'
+import type { ProbeQueue, Turn } from './probe-queue.ts'
+import { isStartUpDenial, mayBeStartUpDenial } from '../../failures/refusals.ts'
+import { SLOW_MS } from '../../failures/time-left.ts'
+
+/** Where a request goes. */
+export interface Destination {
+  readonly clock: Clock
+  readonly retryBudget: RetryBudget
+  /** Selects the budget's bucket. */
+  readonly cluster: string
+  /** Selects the queue for retries after a Retry-After. */
+  readonly resource: string
+  /** Groups requests for fair queuing. A retry queue serves its flows in turn. */
+  readonly flow?: string
+  /** Identifies the caller, so that one throttled user's retries do not delay another's. */
+  readonly user?: (() => string) | undefined
+  /** The server has allowed this request before, so a 403 is blamed on a restart without further checks. */
+  readonly wasAllowed?: boolean | undefined
+  /** Logs a lasting outage. If it is absent, outages are not logged. */
+  readonly warn?: ((message: string) => void) | undefined
+}
+
+export class TrafficControl {
+  readonly state: ClusterState
+  readonly #time: CallTime
+  readonly #destination: Destination
+  /** The queue that admitted the attempt in flight. `turn` is absent if the budget is from another package version. */
+  #admission: { readonly queue: ProbeQueue; readonly turn: Turn | undefined } | undefined
+  readonly #grace = new StartUpGrace()
+  /** The latest attempt got a 403 from a server that may still be starting. */
+  #isStartUpDenial = false
+  #hasThrottled = false
+
+  constructor(destination: Destination, time: CallTime) {
+    this.#time = time
+    this.#destination = destination
+    this.state = clusterStateOf(destination.retryBudget, destination.cluster)
+  }
+
+  recordAttempt(attempt: AttemptResponse): void {
+    this.#isStartUpDenial = false
+    this.#hasThrottled ||= attempt.status === 429
+    if (asksToWait(attempt.outcome)) this.#time.endOutage()
+    else if (attempt.outcome.kind !== 'ok') this.#time.startOutage()
+    if (attempt.isUnsent) return
+    const mayWait = mayBeStartUpDenial(attempt) && this.#time.limits.waitForServerMs > 0
+    if (mayWait) this.#recordDenial(attempt)
+    else this.recordResult(attempt)
+  }
+
+  /** Records a 403. It is blamed on a starting server only during a grace period, because the denial may be real. */
+  #recordDenial(attempt: AttemptResponse): void {
+    const now = this.#time.now
+    this.state.recordContact(true, now)
+    this.#isStartUpDenial =
+      this.#grace.covers(now) && (this.#destination.wasAllowed || this.state.isStarting(now, isStartUpDenial(attempt)))
+    this.recordResult(attempt, this.#isStartUpDenial)
+  }
+
+  get serverState(): ServerState {
+    return { isStarting: this.#isStartUpDenial, hasThrottled: this.#hasThrottled }
+  }
+
+  /** The limits for the next retry. A 403 may be real, so its caller must get it instead of a timeout. */
+  get limits(): TimeLimits {
+    return this.#isStartUpDenial ? endBeforeTimeout(this.#time.limits) : this.#time.limits
+  }
+
+  /** Records what an attempt or a probe shows about the server. */
+  recordResult(attempt: AttemptResponse, isStarting = false): void {
+    const { retryBudget, cluster, resource } = this.#destination
+    const { state } = this
+    const { isServing, isThrottled } = attempt.classification
+    const isDown = isUnreachable(attempt)
+    if (attempt.status > 0 || isDown) state.recordContact(!isDown, this.#time.now)
+    if (isDown) this.#grace.renew()
+    // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
+    const isAvailable = attempt.status > 0 && isServing && !isStarting
+    const isProcessed = isAvailable && !isThrottled
+    if (isAvailable) state.recordSuccess(resource)
+    if (isProcessed) retryBudget.refill(cluster)
+    if (!this.#admission) return
+    const { queue, turn } = this.#admission
+    this.#admission = undefined
+    if (queue === state.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
+    else if (turn) queue.recordFailure(turn)
+  }
+
+  /** Records that the call is about to wait for the server, and logs an outage that lasts. */
+  recordOutage(failed: AttemptResponse): void {
+    const { cluster, resource, warn, clock } = this.#destination
+    if (!warn || !this.state.recordFailure(failed.status ? resource : undefined, this.#time.now)) return
+    const problem = describeOutage(failed, resource)
+    logWarning(
+      { options: { warn, clock } },
+      'outage',
+      `FreshRead: the API server ${withoutUserInfo(cluster)} ${problem}; calls keep trying for their "waitForServerMs"`,
+    )
+  }
+
+  /** Spends a token of the retry budget. Returns false if none is left. */
+  trySpend(bucket: string = this.#destination.cluster): boolean {
+    return this.#destination.retryBudget.trySpend(bucket)
+  }
+
+  /** Waits in the queue that paces a retry, if it has one. Resolves to false if the call's time ends first. */
+  async waitForTurn(
+    { pacing, isDefaultRetry }: Delay,
+    failed: AttemptResponse,
+    isFirstRetry: boolean,
+    signal: AbortSignal | undefined,
+  ): Promise<boolean> {
+    const { maxWaitMs, timeoutMs, waitForServerMs } = this.limits
+    if (pacing === 'outage') {
+      // If the error came from the API server itself, let the call's default retries skip the outage queue. The server
+      // is reachable, and the queued calls may be waiting for something unrelated, such as a dead pod.
+      const skipsQueue =
+        isDefaultRetry &&
+        this.#time.hasWaitOption &&
+        failed.classification.responder === 'api-server' &&
+        this.trySpend(waitersBucket(this.#destination.cluster))
+      // Queue by status code, so that writes that keep failing on a broken webhook do not delay other calls.
+      const isAdmitted = skipsQueue || (await this.#enqueue(pacing, waitForServerMs, signal, failed.status))
+      return isAdmitted || (!!isDefaultRetry && this.trySpend())
+    }
+    // Every call gets at least one retry. A first retry that is still queued at `endMs` is sent anyway.
+    const endMs = isFirstRetry ? Math.min(maxWaitMs, timeoutMs - SLOW_MS) : maxWaitMs
+    return (
+      pacing !== 'resource' || (await this.#enqueue(pacing, endMs, signal, this.#destination.user?.())) || isFirstRetry
+    )
+  }
+
+  async #enqueue(
+    pacing: Pacing,
+    endMs: number,
+    signal: AbortSignal | undefined,
+    group?: number | string,
+  ): Promise<boolean> {
+    const timeoutMs = endMs - this.#time.elapsedMs
+    const { retryBudget, cluster, resource, clock, flow } = this.#destination
+    const queue = pacing === 'outage' ? this.state.queueOn(clock) : retryBudget.queueFor(cluster, resource, clock)
+    let turn: Turn | undefined
+    const isAdmitted = await queue.waitForTurn(timeoutMs, signal, `${flow} ${group}`, (given) => (turn = given))
+    if (isAdmitted) this.#admission = { queue, turn }
+    return isAdmitted
+  }
+}
