@@ -6,7 +6,7 @@ import { makeCertificate } from '../src/hosts/node/certificate.ts'
 import { startServerProcess } from './stand-in.ts'
 
 const host = '127.0.0.1'
-const certificate = await makeCertificate([host])
+export const certificate: Awaited<ReturnType<typeof makeCertificate>> = await makeCertificate([host])
 const PROBE = 'GET /probe HTTP/1.1\r\nHost: probe\r\n\r\n'
 
 /** The certificate that a client must trust. */

@@ -78,6 +78,33 @@ describe.skipIf(!hasBrowser)('the connection', () => {
     expect(await page.getByText('Could not load').count()).toBe(0)
   })
 
+  it('drops the error of the first read if the object is gone after the outage', async () => {
+    const { page, server, row, outcome } = await openObjects([configMap('a')], 'configmaps')
+    await row('a').waitFor()
+    server.control.outage()
+    await page.getByText('no connection to the server').waitFor()
+    await row('a').click()
+    await outcome.getByText('Could not load').waitFor()
+    await server.reset()
+    await page.getByText('This object has been deleted').waitFor()
+    await expect.poll(() => page.getByText('Could not load').count(), POLL).toBe(0)
+  })
+
+  it("dims the editor during a save, and names a fault's status", async () => {
+    const { server, row, button, editor, outcome, page } = await openObjects([configMap('a')], 'configmaps')
+    await row('a').click()
+    await editor.getByText('apiVersion').waitFor()
+    await editor.fill('{ apiVersion: v1, kind: ConfigMap, metadata: { name: a }, data: { new: x } }')
+    server.control.failNext({ status: 429, match: { verb: 'update' } })
+    const release = Promise.withResolvers<void>()
+    await page.route('**/configmaps/a*', (route) => release.promise.then(() => route.continue()))
+    await button('Apply').click()
+    const opacity = () => page.locator('.editor').evaluate((each) => Number(getComputedStyle(each).opacity))
+    await expect.poll(opacity, POLL).toBeLessThan(1)
+    release.resolve()
+    await outcome.getByText('injected fault (status 429).').waitFor()
+  })
+
   it.skipIf(process.platform === 'win32')(
     'shows progress and then a lost connection if the server is suspended',
     async () => {

@@ -195,7 +195,7 @@ describe.skipIf(!hasBrowser)('Apply', () => {
     server.control.failNext({ status: 429, times: 3 })
     await paste(manifest('a'))
     await button('Apply').click()
-    await expect.poll(() => outcome.textContent(), POLL).toMatch(/^Could not save: [\w ,]+\.$/)
+    await expect.poll(() => outcome.textContent(), POLL).toMatch(/^Could not save: [\w ,]+ \(status 429\)\.$/)
     expect(server.journal.entries()).toMatchObject([{ verb: 'update', status: 429 }])
   })
 
@@ -288,6 +288,17 @@ describe.skipIf(!hasBrowser)('Create', () => {
     await expect
       .poll(() => outcome.textContent(), POLL)
       .toBe('Created ConfigMap default/c, CustomResourceDefinition widgets.example.com, Widget default/gear.')
+  })
+
+  it('says to remove a document that was edited after its creation', async () => {
+    const { button, paste, outcome, names } = await editMap()
+    await button('New').click()
+    await paste(`${manifest('c')}---\n${manifest('b')}`)
+    await button('Create').click()
+    await outcome.getByText('object 2 of 2').waitFor()
+    await paste(`${HEAD}metadata: {name: c, labels: {edited: a}}\n---\n${manifest('d')}`)
+    await button('Create').click()
+    await outcome.getByText('You have just created it, so remove it from the text.').waitFor()
   })
 
   it('continues after a document has failed, and creates none twice', async () => {

@@ -205,10 +205,23 @@ throw 'third'`)
   })
 
   it("lets the code declare the names of the lab's variables", async () => {
-    const lab = await openCode(`const pods = 1; let names = 2; class json {}; var maps = maps.split('/').at(-1)
-console.log(pods, names, json.name, maps) // a last comment`)
+    const lab = await openCode(`const pods = 1; let names = 2; class json {}; var all = maps.split('/').at(-1)
+console.log(pods, names, json.name, all) // a last comment`)
     await run(lab)
     expect(await loggedLines(lab.page, PLAIN)).toEqual(['1 2 json configmaps'])
+  })
+
+  it("keeps the code's 'use strict', and the scope of a function", async () => {
+    const lab = await openCode(`'use strict'; var f = 1; function f() {}
+console.log(f, (function () { return this })())`)
+    await run(lab)
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['1 undefined'])
+  })
+
+  it('names a missing await', async () => {
+    const lab = await openCode("axios.get(pods + '?resourceVersion=999999')", 'axios')
+    await run(lab)
+    expect(await lab.page.getByText('Await each request').count()).toBe(2)
   })
 
   it.each(['Code', 'Timed controls', 'Schedule'])('is marked as outdated while %s differs', async (name) => {

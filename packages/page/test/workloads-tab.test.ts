@@ -90,6 +90,18 @@ describe.skipIf(!hasBrowser)('workloads', () => {
     expect(await page.getByRole('combobox', { name: 'Container' }).inputValue()).toBe('main')
   })
 
+  it('moves an open log to the pod that starts to fail', async () => {
+    const shop = (image: string) => workload('Deployment', 'shop', {}, { image })
+    const { page, server, button, row, openObject } = await openWorkloads([shop('payments:1.0')])
+    await openObject('shop')
+    await button('Logs').click()
+    await page.getByRole('combobox', { name: 'Pod' }).waitFor()
+    await server.load(shop('payments:2.0'))
+    await row('shop').getByText('ImagePull').waitFor()
+    const [, name] = /(shop-\S+): container/.exec((await row('shop').textContent())!)!
+    await expect.poll(() => page.getByRole('combobox', { name: 'Pod' }).inputValue(), POLL).toBe(name)
+  })
+
   it.each(['Workloads', 'Objects'])("adds the warnings of a Deployment's pods to its Events in %s", async (tab) => {
     const { page, server, button, openObject, openTab, select } = await openBrokenRollout()
     await server.load(workload('Deployment', 'other', {}, { image: 'payments:2.0' }))

@@ -1,5 +1,7 @@
 // Results of the mock server that a test could mistake for a proof.
+import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
+import { failureReport } from '../hosts/failure-report.ts'
 import { createKubeServer } from '../server/kube-server.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
@@ -12,6 +14,32 @@ it('reset() clears the journal and the audit log', async () => {
   expect(kube.journal.entries()).toEqual([])
   expect(kube.journal.dropped).toBe(0)
   expect(kube.audit.events()).toEqual([])
+})
+
+it.each(['before', 'during'])(
+  'the journal keeps a write that is sent %s a reset, and applied after it',
+  async (when) => {
+    const clock = new FakeClock()
+    await using kube = createKubeServer({ clock })
+    const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"metadata":{"name":"a"}}' }
+    await kube.fetch(MAPS)
+    if (when === 'before') kube.control.latency(300)
+    const resetting = when === 'during' && kube.reset()
+    const write = kube.fetch(MAPS, init)
+    await clock.step(0)
+    await (resetting || kube.reset())
+    await clock.step(300)
+    expect((await write).status).toBe(201)
+    expect((await kube.fetch(`${MAPS}/a`)).status).toBe(200)
+    expect(kube.journal.entries()).toMatchObject([{ verb: 'create', status: 201 }, { verb: 'get' }])
+  },
+)
+
+it("a failed test's report has the requests from before its hook's reset", async () => {
+  await using kube = createKubeServer()
+  await kube.fetch(`${MAPS}/a`, { method: 'DELETE' })
+  await kube.reset()
+  expect(failureReport(kube)).toMatch(/^Before the last reset\(\):\n.*DELETE/s)
 })
 
 describe('journal.writes()', () => {

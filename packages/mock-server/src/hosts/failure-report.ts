@@ -7,5 +7,7 @@ import { serverBehind, type KubeServer } from '../server/kube-server.ts'
 export function failureReport(server: KubeServer): string {
   const hints = serverBehind(server)?.missingOptionHints() ?? []
   const outage = serverBehind(server)?.outages.isDown && 'An outage() has not ended. Refused requests are not listed.'
-  return [server.journal.format(), ...hints, outage].filter(Boolean).join('\n')
+  const earlier = serverBehind(server)?.journal.beforeReset
+  const requests = server.journal.format() || (earlier && `Before the last reset():\n${earlier}`)
+  return [requests, ...hints, outage].filter(Boolean).join('\n')
 }

@@ -12,6 +12,7 @@ export class Recorder {
   readonly #report: (update: Update) => void
   readonly #start = performance.now()
   #count = 0
+  #inFlight = 0
 
   constructor(side: Side, report: (update: Update) => void) {
     this.#side = side
@@ -24,6 +25,7 @@ export class Recorder {
   }
 
   end(): void {
+    if (this.#inFlight > 0) this.say('The code has ended while a request was in flight. Await each request.', true)
     this.#report({ kind: 'ended', side: this.#side, at: this.#now() })
   }
 
@@ -48,6 +50,7 @@ export class Recorder {
       const sent: SentRequest = { kind: 'sent', at: this.#now(), method, path, isReplica }
       const index = this.#count++
       this.#put(index, sent)
+      this.#inFlight++
       try {
         const body = await request.text()
         const reply = server.fetch(url, { method, headers, signal, ...(body !== '' && { body }) }, isReplica)
@@ -63,6 +66,7 @@ export class Recorder {
         if (served !== null) sent.served = served
         return response
       } finally {
+        this.#inFlight--
         this.#put(index, { ...sent, end: this.#now() })
       }
     }

@@ -59,8 +59,10 @@ export async function findStored(
 /** An error's message with a full stop, and without the URL, function name or dump that only a programmer needs. */
 export function reasonOf(error: unknown): string {
   const message = (isKubeError(error) && error.status?.message) || (error as Error).message
+  // The message of throttling or a server's failure rarely says what kind of failure it is.
+  const status = isKubeError(error) && (error.code === 429 || error.code >= 500) ? ` (status ${error.code})` : ''
   return message
     .replace(/^(parseManifests|mergeEdit): /, '')
     .replace(DUMPED_VALUE, '')
-    .replace(/\.?\s*$/, '.')
+    .replace(/\.?\s*$/, `${status}.`)
 }

@@ -1,4 +1,4 @@
-import { isNotFound, type KubeClient, type KubeObject, type ResourceClient } from '@freshread/client'
+import { isAlreadyExists, isNotFound, type KubeClient, type KubeObject, type ResourceClient } from '@freshread/client'
 import { parseManifests } from '@freshread/client/yaml'
 import { delay, systemClock } from '@freshread/core'
 import type { Cluster } from '../cluster.ts'
@@ -39,8 +39,12 @@ export class Creation {
         done.push((await this.#findEarlier(manifest, done)) ?? (await this.#create(kube, manifest)))
       } catch (cause) {
         if (manifests.length === 1) throw cause
+        const isOwn = this.#created.some(({ object }) => object.metadata!.name === manifest.metadata.name)
+        const advice = isOwn && isAlreadyExists(cause) ? ' You have just created it, so remove it from the text.' : ''
         const progress = done.length > 0 ? ` ${describeCreated(done)} Create continues with the rest.` : ''
-        throw new Error(`object ${done.length + 1} of ${manifests.length}: ${reasonOf(cause)}${progress}`, { cause })
+        throw new Error(`object ${done.length + 1} of ${manifests.length}: ${reasonOf(cause)}${advice}${progress}`, {
+          cause,
+        })
       }
     }
     return done

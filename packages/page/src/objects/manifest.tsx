@@ -44,7 +44,7 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
   const latest = stored ?? original
   const isNew = !object || (isLoaded && stored === null)
   // The first read can fail, as during an outage.
-  useEffect(() => void (stored && !draft.isLoaded && draft.reload()), [stored])
+  useEffect(() => void (stored !== undefined && !draft.isLoaded && draft.reload()), [stored])
 
   const submit = async (): Promise<void> => {
     if (!isLoaded) return

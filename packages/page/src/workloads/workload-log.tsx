@@ -1,21 +1,25 @@
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
+import { useRef } from 'preact/hooks'
 import { PodLog } from '../objects/pod-log.tsx'
 import type { Member } from './ownership.ts'
 
 interface WorkloadLogProps {
   readonly pods: readonly Member[]
-  /** The pod to show first. */
+  /** The pod to show, unless the user selects another. */
   readonly suspect: Member | undefined
 }
 
 /** The log of one of a workload's pods. */
 export function WorkloadLog({ pods, suspect }: WorkloadLogProps): JSX.Element {
   const nameOf = ({ object }: Member): string => object.metadata.name
-  const fallback = suspect ?? pods[0]
-  // Fix the selection on mount, so that the view does not switch logs when another pod crashes.
-  const selected = useSignal(fallback && nameOf(fallback))
-  const pod = pods.find((each) => nameOf(each) === selected.value) ?? fallback
+  const named = (name: string | undefined): Member | undefined => pods.find((each) => nameOf(each) === name)
+  const selected = useSignal<string | undefined>(undefined)
+  const first = useRef(pods[0] && nameOf(pods[0]))
+  // Stay with the first pod that fails, so that the view does not switch logs when another one crashes.
+  const failing = useRef<string>(undefined)
+  if (suspect && !named(failing.current)) failing.current = nameOf(suspect)
+  const pod = named(selected.value) ?? named(failing.current) ?? named(first.current) ?? pods[0]
   if (pod === undefined) return <p class="weak">This workload has no pods, so it has no logs.</p>
   return (
     <>

@@ -10,7 +10,8 @@ import { setupServer } from 'msw/node'
 import { Agent, fetch as undiciFetch } from 'undici'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as WsWebSocket } from 'ws'
-import { ca, startListener } from '../../../test/recording-listener.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
+import { ca, certificate, startListener } from '../../../test/recording-listener.ts'
 import { startStandIn } from '../../../test/stand-in.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
 import { serve } from '../http.ts'
@@ -125,6 +126,27 @@ describe('connections opened before setupKubeServer()', () => {
     )
     expect(await send('/handled')).toBe('mocked')
     expect(await send('/other')).toContain('real')
+  })
+
+  it.each([
+    ['DELETE', undefined],
+    ['POST', 'one'],
+  ])('over HTTP/2 pass a %s through once, and give each request its own response', async (method, body) => {
+    const received: string[] = []
+    const real = createSecureServer({ ...certificate, allowHTTP1: true }, (request, response) => {
+      received.push(request.url)
+      request.resume().on('end', () => response.end(request.url))
+    })
+    const url = `https://127.0.0.1:${await listenOnLoopback(real)}`
+    const dispatcher = new Agent({ allowH2: true, connect: { ca: certificate.cert } })
+    onTestFinished(() => dispatcher.destroy().then(() => void real.close()))
+    const send = async (path: string, init = {}) => (await undiciFetch(url + path, { ...init, dispatcher })).text()
+    await send('/first')
+    await yieldMacrotask()
+    closing(await setupKubeServer())
+    expect(await send('/write', { method, body })).toBe('/write')
+    expect(await send('/next')).toBe('/next')
+    expect(received).toEqual(['/first', '/write', '/next'])
   })
 
   it("over HTTP/2 do not block the next test's first request after a blocked one", async () => {

@@ -39,6 +39,9 @@ it.each([
   configFor('https://api.example.com'),
   configFor('https://a.invalid').replace(/current-context.*/, ''),
   configFor(ALLOWED),
+  `# See https://kubernetes.io\n${configFor('HTTPS://mine.test')}`,
+  '# server: https://10.0.0.1\nclusters: []',
+  'users: [{ name: a, user: { auth-provider: { config: { idp-issuer-url: "https://login.internal" } } } }]',
 ])('keeps a kubeconfig for tests (%#)', (text) => {
   writeFileSync(file, text)
   hideRealCluster(SHIPPED)

@@ -50,7 +50,9 @@ export function parseDocuments(input: string | Uint8Array, type: 'manifest' | 'k
     const json = parseJSONStream(text)
     if (type === 'kubeconfig') return json ?? [...readDocuments(text, false, { allowOverrides: true })]
     if (json?.every(({ duplicates }) => duplicates.length === 0)) return json
-    const documents = readManifest(text, typeof input === 'string')
+    // The reader would parse a bare array as YAML, which rejects some of JSON's escapes.
+    const isArray = json?.length === 1 && Array.isArray(json[0]!.value)
+    const documents = readManifest(isArray ? `{"items":${text}}` : text, typeof input === 'string')
     // JSON's messages give the whole path of a repeated key.
     return json ?? documents
   } catch (cause) {

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { V1Pod } from '@kubernetes/client-node'
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { widgetDefinition } from '../../../../../test/support/widgets.ts'
 import { isLoadError } from './errors.ts'
 import type { LoadOptions } from './load.ts'
@@ -392,6 +393,14 @@ describe('reads a file as kube.apply does', () => {
   test('refuses JSON in which a repeated key loses data, also in an array', async () => {
     const json = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"a":"1"},"data":{"b":"2"}}'
     for (const text of [json, `[${json}]`]) await expect(kube.load(text)).rejects.toThrow('repeats the key "data"')
+  })
+
+  test('accepts a JSON array that is not YAML, although it repeats a key', async () => {
+    allowWarning('duplicate field')
+    const data = '{"a":"\\ud83d\\ude00","a":"x"}'
+    expect(
+      await namesOf(`[\n\t{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":${data}}]`),
+    ).toEqual(['a'])
   })
 
   test.each([
