@@ -3,9 +3,7 @@
 FROM node:26-slim AS build
 WORKDIR /source
 COPY . .
-# Build only on the image's own Node.
-ENV FRESHREAD_NO_NODE_FALLBACK=1
-RUN npx -y pnpm@12.21.0 tarballs /packed
+RUN npx -y pnpm@12.32.0 tarballs /packed
 WORKDIR /packed
 RUN npm install --omit=dev --ignore-scripts ./*.tgz
 

@@ -6,11 +6,10 @@ packages:
   - test/consistency
   - test/support/browser
 
-# The two commands of the README also start on Node 20.19: pnpm installs what is
-# missing before it runs a script, and scripts/node/setup.js provides Node 26.
+# The README's two commands need no install before them.
 verifyDepsBeforeRun: install
-# Check the packages' `engines` against the Node that the scripts run on, instead of the host's.
-nodeVersion: 26.15.0
+# Name the required Node at once, instead of failing on the first TypeScript file.
+engineStrict: true
 # The client's tests use the server, which may use the client. No build needs another package's output.
 ignoreWorkspaceCycles: true
 allowBuilds:

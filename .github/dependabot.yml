@@ -10,14 +10,10 @@ updates:
       compatible: { update-types: [minor, patch] }
     ignore:
       # These aliases pin the old peer versions that the tests cover.
-      - dependency-name: axios-0
-      - dependency-name: axios-1.*
+      - dependency-name: axios-1.7
       - dependency-name: client-node-1
-      - dependency-name: msw-v2*
-      - dependency-name: query-core-5.0
-      - dependency-name: undici-7
-      - dependency-name: zod-4.2
-      # These types follow the major version of `nodeVersion` in pnpm-workspace.yaml.
+      - dependency-name: msw-v2
+      # These types follow the major version of `engines`.
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
   - package-ecosystem: github-actions

@@ -104,7 +104,7 @@ try {
     checkRequiredFiles(tarball)
     checkLinks(tarball)
     runCommand('publint', [tarball, '--strict'], { stdio: 'inherit' })
-    runCommand('attw', [tarball], { stdio: 'inherit' })
+    runCommand('attw', [tarball, '--profile', 'node16'], { stdio: 'inherit' })
   }
 } finally {
   rmSync(folder, { recursive: true })

@@ -43,17 +43,6 @@ jobs:
       - uses: ./.github/actions/pnpm
       - run: FRESHREAD_ETCD=$(.ci/install-etcd) pnpm suite stress --seconds 120
       - run: pnpm demo
-  # On an older Node, the README's commands download Node 26.
-  older-node:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 20 }
-      - uses: ./.github/actions/pnpm
-      - run: pnpm demo
-      - run: pnpm test
   container:
     runs-on: ubuntu-latest
     timeout-minutes: 30

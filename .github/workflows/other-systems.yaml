@@ -20,9 +20,9 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 26 }
-      - run: npx -y pnpm@12.21.0 demo
+      - run: npx -y pnpm@12.32.0 demo
       # Continue after a failure, so that one run shows every broken command.
-      - run: npx -y pnpm@12.21.0 test
+      - run: npx -y pnpm@12.32.0 test
         if: ${{ !cancelled() }}
       - uses: ./.github/actions/pnpm
         if: ${{ !cancelled() }}

@@ -11,8 +11,6 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     environment: npm
-    # Build only on the Node from setup-node.
-    env: { FRESHREAD_NO_NODE_FALLBACK: '1' }
     permissions:
       contents: read
       id-token: write # signs the provenance

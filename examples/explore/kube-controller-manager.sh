@@ -7,7 +7,7 @@ set -e
 "${1:?Pass the path of kube-controller-manager}" --version
 folder=$(mktemp -d)
 root=$(dirname "$0")/../..
-"$root/node_modules/.bin/node" --conditions=@freshread/source "$root/packages/mock-server/src/cli/main.ts" \
+node --conditions=@freshread/source "$root/packages/mock-server/src/cli/main.ts" \
   serve --port 0 --kubeconfig "$folder/kubeconfig" >"$folder/server.log" & server=$!
 trap 'kill $server $manager 2>/dev/null; rm -r "$folder"' EXIT
 until [ -s "$folder/kubeconfig" ]; do kill -0 $server; sleep 1; done

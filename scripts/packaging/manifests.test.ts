@@ -29,7 +29,6 @@ describe('rootFields', () => {
         './client': { require: './dist/client/index.cjs', default: './dist/client/index.mjs' },
         './server/msw': { browser: { default: './dist/server/web.mjs' }, default: './dist/server/msw.mjs' },
       },
-      typesVersions: { '*': { client: ['./dist/client/index.d.cts'] } },
     })
   })
 

@@ -31,7 +31,6 @@ export function publishConfig(manifest: Manifest): Fields {
     linkDirectory: false,
     main: './dist/index.cjs',
     types: './dist/index.d.cts',
-    typesVersions: typesVersions(entries),
     exports: publishedExports(entries),
     access: 'public',
   }
@@ -56,7 +55,6 @@ export function rootFields(manifests: readonly Manifest[]): Fields {
     // The public packages share one version.
     version: manifests[0]?.version,
     bin: Object.fromEntries(commands),
-    typesVersions: typesVersions(entries),
     exports: { ...publishedExports(entries), ...Object.fromEntries(manifestExports) },
     dependencies: Object.fromEntries(dependencies),
     peerDependencies: Object.fromEntries(peers),
@@ -105,14 +103,6 @@ function publishedExports(entries: readonly EntryPoint[]): Record<string, Export
     return [subpath, { ...browser, module: file, 'module-sync': file, require: wrapper, default: file }]
   })
   return { ...Object.fromEntries(targets), './package.json': './package.json' }
-}
-
-/** Builds `typesVersions`, which TypeScript's `node10` resolution needs because it ignores `exports`. */
-function typesVersions(entries: readonly EntryPoint[]): Fields {
-  const paths = entries
-    .filter(({ subpath }) => subpath !== '.')
-    .map(({ subpath, file }) => [posix.normalize(subpath), [file.replace(/mjs$/, 'd.cts')]])
-  return { '*': Object.fromEntries(paths) }
 }
 
 function mergeRanges(manifests: readonly Manifest[], field: 'dependencies' | 'peerDependencies'): Map<string, string> {

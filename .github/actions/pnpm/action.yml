@@ -4,4 +4,4 @@ runs:
   using: composite
   steps:
     - shell: bash
-      run: npm install --global pnpm@12.21.0
+      run: npm install --global pnpm@12.32.0

@@ -21,8 +21,6 @@ export interface Setup {
   readonly checkout?: string
   /** fetch or axios sends through `connect()`, instead of having only a session. */
   readonly connects?: boolean
-  /** Passed to `connect()` or the session. */
-  readonly options?: { readonly defaults: '2027-01' } | undefined
 }
 
 export interface Batch {
@@ -93,7 +91,7 @@ function load<Entry>(name: string): Promise<Entry> {
 async function fetchClient(): Promise<Client> {
   const entry = setup.checkout ? await load<typeof FetchEntry>('fetch') : undefined
   const kube = setup.connects ? await connectTo({ server: setup.plainUrl }) : undefined
-  const send = kube?.fetch ?? entry?.wrapFetch(fetch, new entry.FreshReadSession(setup.options)) ?? fetch
+  const send = kube?.fetch ?? entry?.wrapFetch(fetch, new entry.FreshReadSession()) ?? fetch
   const url = `${setup.plainUrl}${COLLECTION}/settings`
   return {
     get: async () => (await send(url, { headers: HEADERS })).json(),
@@ -120,7 +118,7 @@ async function axiosClient(): Promise<Client> {
   const http = create({ baseURL: setup.plainUrl, headers: HEADERS, proxy: false })
   const entry = setup.checkout ? await load<typeof AxiosEntry>('axios') : undefined
   const kube = setup.connects ? await connectTo({ server: setup.plainUrl }) : undefined
-  entry?.attachFreshRead(http, kube ?? new entry.FreshReadSession(setup.options))
+  entry?.attachFreshRead(http, kube ?? new entry.FreshReadSession())
   return {
     get: () => http.get(`${COLLECTION}/settings`),
     patch: () => http.patch(`${COLLECTION}/settings`, PATCH, { headers: PATCH_HEADERS }),
@@ -136,7 +134,7 @@ async function connectTo(cluster: object): Promise<ReturnType<typeof NodeEntry.c
     users: [{ name: 'benchmark', user: { token: TOKEN } }],
     contexts: [{ name: 'benchmark', context: { cluster: 'benchmark', user: 'benchmark' } }],
   })
-  return connect({ config, context: 'benchmark', trusted: true, ...setup.options })
+  return connect({ config, context: 'benchmark', trusted: true })
 }
 
 async function http2Client(): Promise<Client> {

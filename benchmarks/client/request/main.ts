@@ -51,9 +51,9 @@ const caFile = values['ca-file'] ? writeCaFile(address.ca) : undefined
 const clients = [
   await startClient(library),
   ...(library === 'fetch' ? [await startClient('ky')] : []),
-  await startFreshRead('FreshRead', CHECKOUT),
+  await startClient('FreshRead', CHECKOUT),
   ...(library === 'http2' ? [] : [await startClient('connect()', CHECKOUT, { connects: true })]),
-  ...(values.against ? [await startFreshRead('other checkout', resolve(values.against))] : []),
+  ...(values.against ? [await startClient('other checkout', resolve(values.against))] : []),
 ]
 
 for (const operation of operations.filter((name) => !values.only || values.only.split(',').includes(name))) {
@@ -78,12 +78,6 @@ function writeCaFile(ca: string): string {
   const file = join(directory, 'ca.crt')
   writeFileSync(file, ca)
   return file
-}
-
-function startFreshRead(name: string, checkout: string): Promise<Contender> {
-  // A checkout with this file needs the date for the behaviour that is the default here.
-  const needsDate = existsSync(join(checkout, 'packages/client/src/session/dated-defaults.ts'))
-  return startClient(name, checkout, needsDate ? { options: { defaults: '2027-01' } } : {})
 }
 
 /** Forks a client process. Without `checkout`, it runs the library called `name` without FreshRead. */

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { FetchRequest } from '../../../packages/client/src/adapters/fetch/request.ts'
-import { Doubt } from '../../../packages/client/src/session/retry/outage-detector.ts'
+import { OutageDetector } from '../../../packages/client/src/session/retry/outage-detector.ts'
 import { HeldWrite } from '../../../packages/client/src/session/call/write/held-write.ts'
 import { WriteCall } from '../../../packages/client/src/session/call/write/write-call.ts'
 import { DoubtfulWrites } from '../../../packages/client/src/session/call/write/doubtful-writes.ts'
@@ -68,7 +68,7 @@ it.each([
   ['a call failed', { waitForServerMs: 2000 }, undefined],
   ['never sent is in doubt', { waitForServerMs: 2000 }, alwaysDoubt],
   ['a write was sent twice', {}, () => treatAs('get')],
-  ['got an extra request', {}, () => vi.spyOn(Doubt.prototype, 'isUp').mockReturnValue(false)],
+  ['got an extra request', {}, () => vi.spyOn(OutageDetector.prototype, 'isUp').mockReturnValue(false)],
 ])('the timed checker finds "%s"', { timeout: 60_000 }, async (rule, options, breakClient) => {
   using _ = breakClient?.()
   expect(await playTimed('fetch', 0, { options, durationsMs: [5000] })).toContainEqual(expect.stringContaining(rule))

@@ -2,10 +2,8 @@
 // Installs FreshRead by each documented route into a new project and uses it there. Git routes install the last commit.
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { OLDEST_BUILDS, selectBuild } from '../../../scripts/node/builds.js'
-import { downloadNode } from '../../../scripts/node/download.js'
 import { readOptions } from '../../../scripts/options.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
@@ -24,10 +22,11 @@ try {
   // Node's own directory may also contain global tools, which would hide a project's.
   const currentNode = mkdtempSync(join(directory, 'node-'))
   symlinkSync(process.execPath, join(currentNode, 'node'))
+  let oldest: string | undefined
   for (const { name, oldestNode = false, verify } of selected) {
     console.log(name)
     try {
-      const node = oldestNode ? dirname(await downloadNode(selectBuild(OLDEST_BUILDS), ROOT)) : currentNode
+      const node = oldestNode ? (oldest ??= installOldestNode(new Project(directory, currentNode))) : currentNode
       await verify(new Project(directory, node), sources)
       console.log('  ok')
     } catch (error) {
@@ -37,4 +36,10 @@ try {
   }
 } finally {
   rmSync(directory, { recursive: true, force: true })
+}
+
+/** Returns a directory with only the oldest Node that the packages support. */
+function installOldestNode(project: Project): string {
+  project.run('npm', 'install', 'node@26.0.0')
+  return join(project.directory, 'node_modules/node/bin')
 }

@@ -23,7 +23,7 @@ interface Route {
   readonly verify: (project: Project, sources: Sources) => void | Promise<void>
 }
 
-const PNPM_ADD = ['-y', 'pnpm@12.21.0', 'add', '--allow-build=protobufjs']
+const PNPM_ADD = ['-y', 'pnpm@12.32.0', 'add', '--allow-build=protobufjs']
 const TSC = join(ROOT, 'node_modules/typescript/bin/tsc')
 const TSC_FLAGS = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext']
 
@@ -293,9 +293,9 @@ export const routes: readonly Route[] = [
       project.run('npx', '-y', gitUrl, ...staleRead('@freshread'))
     },
   },
-  besidePeers(['@kubernetes/client-node@1.4.0', 'axios@0.27.2', 'msw@2.0.0'], ['node', 'msw-2.js']),
+  besidePeers(['@kubernetes/client-node@1.4.0', 'axios@0.27.2', 'msw@2.15.0'], ['node', 'msw-2.js']),
   besidePeers(
-    ['@kubernetes/client-node@0.22.3', '@tanstack/query-core@4.36.1', 'msw@1.3.5', 'vitest@0.31.4'],
+    ['@kubernetes/client-node@1.0.0', '@tanstack/query-core@4.36.1', 'msw@2.14.7', 'vitest@4.0'],
     ['vitest', 'run'],
   ),
 ]

@@ -21,17 +21,16 @@ const FIXTURE_SUITE = [
 const JEST_ESM = 'node --experimental-vm-modules node_modules/jest/bin/jest.js'
 
 export const environments: readonly Environment[] = [
-  ...['1.6', '2.1', '3.2', '4.0', '4', '5'].map((vitest) => ({
+  ...['4.1', '5'].map((vitest) => ({
     name: `vitest ${vitest}, node`,
     recipe: 'vitest',
     command: 'vitest run node.test hosts/vitest.vite.test',
-    // vitest 1 and 2 would install vite 5, which msw 3 rejects.
-    versions: { vitest, ...(Number(vitest) < 3 && { vite: '6' }) },
+    versions: { vitest },
     files: FIXTURE_SUITE,
   })),
   { name: 'vitest, jsdom', recipe: 'vitest', command: 'vitest run jsdom' },
   { name: 'vitest, jsdom 24', recipe: 'vitest', command: 'vitest run jsdom', versions: { jsdom: '24' } },
-  { name: 'vitest 3.2, jsdom', recipe: 'vitest', command: 'vitest run jsdom', versions: { vitest: '3.2' } },
+  { name: 'vitest 4.1, jsdom', recipe: 'vitest', command: 'vitest run jsdom', versions: { vitest: '4.1' } },
   { name: 'vitest, happy-dom', recipe: 'vitest', command: 'vitest run happy-dom' },
   { name: 'vitest, browser mode', recipe: 'vitest-browser', command: 'vitest run' },
   { name: 'Playwright', recipe: 'playwright', command: 'playwright test' },
@@ -59,7 +58,6 @@ export const environments: readonly Environment[] = [
   { name: 'React on the server', recipe: 'server-rendering', command: 'node --test' },
   { name: 'msw 3, your own set-up', recipe: 'msw-set-up', command: 'node --test' },
   { name: 'msw 2.15', recipe: 'msw-2', command: 'node --test', versions: { msw: '2.15' } },
-  { name: 'msw 2.13.4', recipe: 'msw-2', command: 'node --test', versions: { msw: '2.13.4' } },
   { name: 'axios 1', recipe: 'axios', command: 'node --test' },
   { name: 'axios 1.7', recipe: 'axios', command: 'node --test', versions: { axios: '~1.7.0' } },
 ]
@@ -71,5 +69,4 @@ export const moduleModes: Readonly<Record<string, string>> = {
   'nodenext, CommonJS': '--module nodenext program.ts',
   'nodenext, ES modules': '--module nodenext program.mts',
   bundler: '--module esnext --moduleResolution bundler program.ts',
-  node10: '--module commonjs --moduleResolution node10 program.ts',
 }

@@ -19,7 +19,6 @@ import { connect } from '../node/connect.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 import type { SessionOptions } from './options.ts'
 
-const defaults = '2027-01'
 const baseURL = 'https://cluster.test'
 
 function kubeConfig() {
@@ -59,37 +58,14 @@ describe('a session without options', () => {
   })
 })
 
-describe('the option defaults', () => {
-  it('has no effect on a session', () => {
-    expect(new FreshReadSession({ defaults }).options).toEqual(new FreshReadSession().options)
-  })
-
-  it.each(Object.entries(CLIENTS))('has no effect on %s', (_, create) => {
-    const session = new FreshReadSession({ fallback: 'unpin' })
-    expect(settingsOf(create({ defaults }))).toEqual(settingsOf(create({})))
-    expect(settingsOf(create({ defaults, session }))).toEqual(settingsOf(create({ session })))
-  })
-
-  it.each(['2028-01', '2027-1', 'constructor', '', true])('throws for %j', (date) => {
-    const options = { defaults: date as never }
-    const message = 'option "defaults" must be "2027-01"'
-    expect(() => new FreshReadSession(options)).toThrow(message)
-    expect(() => freshReadToken(options)).toThrow(message)
-    for (const create of Object.values(CLIENTS)) expect(() => create(options)).toThrow(message)
-  })
-
-  it.each([{}, { defaults }] as const)(
-    'has no effect on freshReadToken(%j), whose sessions share a retry budget',
-    async (options) => {
-      const withSession = freshReadToken(options)
-      const sessions: FreshReadSession[] = []
-      const handle = () => withSession(new Request('https://app.test'), (each) => (sessions.push(each), new Response()))
-      await handle()
-      await handle()
-      expect(sessions[0]!.options).toEqual(new FreshReadSession().options)
-      expect(sessions[1]!.options.retryBudget).toBe(sessions[0]!.options.retryBudget)
-    },
-  )
+it("freshReadToken's sessions have the default options, and share a retry budget", async () => {
+  const withSession = freshReadToken()
+  const sessions: FreshReadSession[] = []
+  const handle = () => withSession(new Request('https://app.test'), (each) => (sessions.push(each), new Response()))
+  await handle()
+  await handle()
+  expect(sessions[0]!.options).toEqual(new FreshReadSession().options)
+  expect(sessions[1]!.options.retryBudget).toBe(sessions[0]!.options.retryBudget)
 })
 
 describe("a derived client's new session", () => {

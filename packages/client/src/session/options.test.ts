@@ -29,15 +29,3 @@ describe('options', () => {
     expect(Array.from({ length: 101 }, () => retryBudget.trySpend(BASE))).not.toContain(false)
   })
 })
-
-it.each([
-  ['pinTimeoutMs', "use fallback: 'unpin'"],
-  ['resilient', 'remove it'],
-  ['orderWrites', 'remove it'],
-  ['rv0', 'remove it'],
-  ['unpinned', 'remove it'],
-  ['waitForVersion', 'remove it'],
-  ['deadlineMs', 'use maxWaitMs'],
-])('suggests no option with another meaning for %s', (name, remedy) => {
-  expect(() => new FreshReadSession({ [name]: 250 })).toThrow(remedy)
-})

@@ -70,19 +70,15 @@ describe.each(Object.entries(entryPoints))('the options of a write through %s', 
     },
   )
 
-  it.each([
-    { servers: [] },
-    { cluster: () => 'other' },
-    { maxObjects: 0 },
-    { warn() {} },
-    { defaults: '2027-01' },
-    ...UNKNOWN,
-  ])('refuses %o as unknown before sending', async (options) => {
-    const server = vi.fn(created)
-    const message = `unknown option "${Object.keys(options)[0]}"`
-    await expect(create(new FreshReadSession(), server, options)).rejects.toThrow(message)
-    expect(server).not.toHaveBeenCalled()
-  })
+  it.each([{ servers: [] }, { cluster: () => 'other' }, { maxObjects: 0 }, { warn() {} }, ...UNKNOWN])(
+    'refuses %o as unknown before sending',
+    async (options) => {
+      const server = vi.fn(created)
+      const message = `unknown option "${Object.keys(options)[0]}"`
+      await expect(create(new FreshReadSession(), server, options)).rejects.toThrow(message)
+      expect(server).not.toHaveBeenCalled()
+    },
+  )
 })
 
 it.each(UNKNOWN)('a session refuses %o as unknown', (options) => {

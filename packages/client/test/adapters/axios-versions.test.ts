@@ -15,11 +15,9 @@ it.each([
   ['axios', () => load('axios')],
   ['axios of CommonJS', async () => require('axios') as AxiosStatic],
   ['axios 1.7', () => load('axios-1.7')],
-  ['axios 1.0', () => load('axios-1.0')],
 ])('%s sends by itself, with all headers and its own errors', async (_, loadAxios) => {
   const axios = await loadAxios()
-  // The first ones keep the class of their headers to themselves.
-  const { AxiosError, AxiosHeaders = Object, CanceledError, VERSION, create } = axios
+  const { AxiosError, AxiosHeaders, CanceledError, VERSION, create } = axios
   const agents: (string | null)[] = []
   const { url, close } = await listen(async (request) => {
     agents.push(request.headers.get('user-agent'))
@@ -41,7 +39,7 @@ it.each([
   }
 })
 
-it('axios 0.27 is refused by name', async () => {
-  const { create } = await load('axios-0')
-  expect(() => attachFreshRead(create(), new FreshReadSession())).toThrow('not an axios 1 instance')
+it('an instance without the methods of axios 1 is refused by name', () => {
+  const old = { interceptors: { request: { use: () => 0, eject() {} } } }
+  expect(() => attachFreshRead(old, new FreshReadSession())).toThrow('not an axios 1 instance')
 })

@@ -155,8 +155,8 @@ it("axios keeps an instance's own rules for redirects", async () => {
   expect(beforeRedirect).toHaveBeenCalledOnce()
 })
 
-it('a write through axios 1.0, which does not report the status of a redirect, fails too', async () => {
-  const { default: axios } = (await import('axios-1.0' as string)) as { default: AxiosStatic }
+it('a write through axios 1.7, which does not report the status of a redirect, fails too', async () => {
+  const { default: axios } = (await import('axios-1.7' as string)) as { default: AxiosStatic }
   const { url: baseURL, replies } = await startScriptedServer({})
   replies.push(redirect(301))
   const kube = new KubeClient({ axios: axios.create({ baseURL, proxy: false }) })

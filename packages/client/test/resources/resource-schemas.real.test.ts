@@ -6,7 +6,6 @@ import { toStandardJsonSchema } from '@valibot/to-json-schema'
 import * as v from 'valibot'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
-import { z as oldZod } from 'zod-4.2'
 import { sample } from '../../../../test/support/sample.ts'
 import { type DefinedResource, builtIn, defineResource } from '../../src/extension.ts'
 import { SCHEMAS } from '../../src/extension/resource/built-in.generated.ts'
@@ -98,8 +97,6 @@ test('the server and zod differ as the manual says', async () => {
     hostname: [z.hostname(), 'example.com.', true, REJECTED],
     // zod 4.6 accepts this number.
     nearMultiple: [z.number().multipleOf(3), 2 ** 53, false, REJECTED],
-    // From zod 4.7, the pattern accepts this address too.
-    ipv6: [oldZod.ipv6() as never, '::ffff:10.0.0.1', true, REJECTED],
     whitespace: [z.string().regex(/^\s$/), '\u00a0', true, REJECTED],
     dot: [z.string().regex(/^.$/), '😀', false, '😀'],
     fractionInEnum: [z.literal([1, 2.5]), 1.5, false, 1.5],

@@ -26,8 +26,8 @@ async function run(...flags: string[]): Promise<unknown> {
   return JSON.parse(await readFile(report, 'utf8'))
 }
 
-it.each([[[]], [['--no-in-cluster']]])('run %j writes no service account files', async (flags) => {
-  expect(await run(...flags)).toEqual({ hasToken: false })
+it('run writes no service account files', async () => {
+  expect(await run()).toEqual({ hasToken: false })
 })
 
 it('run --in-cluster provides the files and the address while the command runs', async () => {

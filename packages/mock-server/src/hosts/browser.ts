@@ -13,18 +13,18 @@
 
 import { checkServerOptionNames } from '../server/options.ts'
 import { kubeHandlers, type KubeHandler, type KubeHandlersOptions } from './msw/handlers.ts'
-import { guardRoute } from './msw/guard.ts'
+import { guardRoute } from './msw/guard/route.ts'
 import { withSocketWrapper, type Intercept, type InterceptedServer } from './msw/interception.ts'
-import { onWorkerStop } from './msw/page-guard.ts'
+import { onWorkerStop } from './msw/guard/page-guard.ts'
 import { SETUP_NAMES, setUp, type SetupOptions } from './msw/setup.ts'
-import { guardSockets } from './msw/socket-guard.ts'
-import { inPage, onUnhandledFrame } from './msw/unhandled.ts'
-import { drainWorker } from './msw/worker-probe.ts'
+import { guardSockets } from './msw/guard/websocket-guard.ts'
+import { inPage, onUnhandledFrame } from './msw/guard/unhandled.ts'
+import { drainWorker } from './msw/guard/worker-probe.ts'
 
 export { kubeHandlers, type KubeHandler, type KubeHandlersOptions }
 export type { InterceptedServer as InterceptedKubeBrowser } from './msw/interception.ts'
 export type { ServerAddress } from './msw/match.ts'
-export type { UnhandledRequest } from './msw/unhandled.ts'
+export type { UnhandledRequest } from './msw/guard/unhandled.ts'
 
 /** Options of {@link setupKubeBrowser}. */
 export interface SetupKubeBrowserOptions extends SetupOptions {

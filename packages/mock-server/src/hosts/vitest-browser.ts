@@ -1,6 +1,6 @@
 import type { TestAPI } from 'vitest'
 import { interceptPage, pageRouter } from './msw/page.ts'
-import { guardSockets } from './msw/socket-guard.ts'
+import { guardSockets } from './msw/guard/websocket-guard.ts'
 import { createTest, type KubeFixture } from './vitest/fixture.ts'
 
 export type { KubeMatchers } from './matchers.ts'

@@ -170,9 +170,7 @@ describe('the report of a failed test', () => {
     await kube.fetch('/version')
     await new Promise((resolve) => setTimeout(resolve, 1000))
   }, 100)
-  it('says that a timer is waiting if the test timed out under fake timers', ({ signal, skip }) => {
-    // Before vitest 3.2, nothing announces the timeout before `afterEach` has restored the timers.
-    if (!signal) skip()
+  it('says that a timer is waiting if the test timed out under fake timers', () => {
     expect(printed).toContain('a timer is waiting')
   })
 })
@@ -190,7 +188,6 @@ describe('a request that is still delayed when its test ends', () => {
   })
 })
 
-// The option is on the suite, because vitest 3.2 drops the options of an extended test.
 describe('a retried test', { retry: 1 }, () => {
   let attempts = 0
   test('gets a new server', async ({ kube }) => {
@@ -272,11 +269,11 @@ describe('after a test that ends with', () => {
   describe('an afterEach that fails once', { retry: 1 }, () => {
     const servers: unknown[] = []
     afterEach(() => (servers.length === 1 ? fail() : undefined))
-    test('the retry gets an open server, which is a new instance in vitest 4.1 and later', async ({ kube }) => {
+    test('the retry gets a new server', async ({ kube }) => {
       if (servers.push(kube) === 1) return
       expect(await remove()).toBe(404)
       expect(kube).toHaveReceivedRequest({ verb: 'delete' })
-      expect(kube !== servers[0]).toBe('override' in test)
+      expect(kube === servers[0]).toBe(false)
     })
   })
 })

@@ -99,7 +99,6 @@ await describeBrowsers(ENGINES, (tab, engine) => {
   describe.each([
     ['msw', 'setupWorker'],
     ['msw-v2', 'setupWorker'],
-    ['msw-v2.7', 'setupWorker'],
     ['msw', 'worker'],
     ['msw', 'page'],
   ])('after %s has stopped, via %s', (msw, via) => {

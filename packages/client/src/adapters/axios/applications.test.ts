@@ -16,7 +16,7 @@ import {
 } from '../../../test/support/stubs/recording-server.ts'
 import { attachFreshRead } from './axios.ts'
 
-const OLDEST = 'axios-1.0'
+const OLDEST = 'axios-1.7'
 const { default: oldest } = (await import(OLDEST)) as { default: AxiosStatic }
 
 let server: RecordingServer

@@ -143,7 +143,7 @@ describe.each(['http', 'fetch'])("with axios's %s adapter", (adapter) => {
   })
 })
 
-it.each(['axios-1.7', 'axios-1.12'])('with %s, an aborted request prints no credential or body', async (name) => {
+it.each(['axios-1.7'])('with %s, an aborted request prints no credential or body', async (name) => {
   const library: typeof axios = (await import(name)).default
   const http = library.create({ baseURL: server.url, headers: { authorization: 'Bearer hunter-token' } })
   attachFreshRead(http, instantSession())

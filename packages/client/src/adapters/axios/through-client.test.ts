@@ -37,13 +37,10 @@ function attached(kube: KubeClient, defaults?: CreateAxiosDefaults, library = ax
   return http
 }
 
-describe.each([
-  ['axios', axios],
-  ['axios 1.12', await load('axios-1.12')],
-])('%s with a client', (_, library) => {
+describe('axios with a client', () => {
   it("uses the client's server, credentials and session", async () => {
     const { kube, requests, replies } = await connected()
-    const http = attached(kube, {}, library)
+    const http = attached(kube)
     await kube.resource('v1', 'pods', { namespace: 'default' }).create(POD as never)
     replies.push(throttled, gzipped(POD_LIST))
     const response = await http.get(PODS, { params: { resourceVersion: 0 } })
@@ -62,15 +59,15 @@ describe.each([
   ])('sends %s', async (_, data, body) => {
     const { kube, requests } = await connected()
     const headers = { 'content-type': 'application/merge-patch+json' }
-    await attached(kube, {}, library).patch(`${PODS}/a`, data(), { headers })
+    await attached(kube).patch(`${PODS}/a`, data(), { headers })
     expect(requests).toMatchObject([{ method: 'PATCH', body, headers }])
   })
 
   it('rejects with its own error, which prints no credentials', async () => {
     const { kube, replies } = await connected()
     replies.push(reply(404, { kind: 'Status', code: 404, reason: 'NotFound', details: { name: 'a' } }))
-    const error = await caught(attached(kube, {}, library).get(`${PODS}/a`))
-    expect(error).toBeInstanceOf(library.AxiosError)
+    const error = await caught(attached(kube).get(`${PODS}/a`))
+    expect(error).toBeInstanceOf(axios.AxiosError)
     expect(error).toMatchObject({ code: 'ERR_BAD_REQUEST', response: { status: 404 }, request: {} })
     expect(isNotFound(error)).toBe(true)
     expect(inspect(error, { depth: null, showHidden: true, getters: true })).not.toContain(TOKEN)
@@ -79,8 +76,8 @@ describe.each([
   it('ends an attempt at its timeout, with the code ECONNABORTED', async () => {
     const { kube, replies } = await connected()
     replies.push(() => {})
-    const error = await caught(attached(kube, { timeout: 20 }, library).post(PODS, POD))
-    expect(error).toBeInstanceOf(library.AxiosError)
+    const error = await caught(attached(kube, { timeout: 20 }).post(PODS, POD))
+    expect(error).toBeInstanceOf(axios.AxiosError)
     expect(error.code).toBe('ECONNABORTED')
   })
 
@@ -90,7 +87,7 @@ describe.each([
     onTestFinished(() => void vi.useRealTimers())
     const opened = Promise.withResolvers<ServerResponse>()
     replies.push((response) => (response.writeHead(200).flushHeaders(), opened.resolve(response)))
-    const { data } = await attached(kube, { timeout: 1000 }, library).get(`${PODS}?watch=1`, { responseType: 'stream' })
+    const { data } = await attached(kube, { timeout: 1000 }).get(`${PODS}?watch=1`, { responseType: 'stream' })
     expect(data).toBeInstanceOf(Readable)
     const response = await opened.promise
     await vi.advanceTimersByTimeAsync(2000)
@@ -101,32 +98,32 @@ describe.each([
   })
 
   it('returns a Buffer for arraybuffer, and a list as a stream', async () => {
-    const http = attached((await connected()).kube, {}, library)
+    const http = attached((await connected()).kube)
     expect((await http.get(PODS, { responseType: 'arraybuffer' })).data).toEqual(Buffer.from(JSON.stringify(POD_LIST)))
     expect(JSON.parse(await text((await http.get(PODS, { responseType: 'stream' })).data))).toEqual(POD_LIST)
   })
 
   it('retries a read whose body breaks, and does not repeat such a write', async () => {
     const { kube, replies, requests } = await connected()
-    const http = attached(kube, {}, library)
+    const http = attached(kube)
     axiosRetry(http, { retryCondition: () => true })
     replies.push(truncated, reply(200, POD), (response) => response.destroy())
     expect((await http.get(`${PODS}/a`)).data).toEqual(POD)
     const error = await caught(http.post(PODS, POD))
-    expect(library.isAxiosError(error)).toBe(true)
+    expect(axios.isAxiosError(error)).toBe(true)
     expect(mayHaveBeenApplied(error)).toBe(true)
     expect(requests.map(({ method }) => method)).toEqual(['GET', 'GET', 'POST'])
   })
 
   it('is cancelled by a signal, also after the headers of a stream', async () => {
     const { kube, replies } = await connected()
-    const http = attached(kube, {}, library)
+    const http = attached(kube)
     const [first, second] = [new AbortController(), new AbortController()]
     replies.push(
       () => first.abort(),
       (response) => response.writeHead(200).flushHeaders(),
     )
-    expect(library.isCancel(await caught(http.get(PODS, { signal: first.signal })))).toBe(true)
+    expect(axios.isCancel(await caught(http.get(PODS, { signal: first.signal })))).toBe(true)
     const { data } = await http.get(`${PODS}?watch=1`, { signal: second.signal, responseType: 'stream' })
     second.abort()
     await expect(text(data)).rejects.toThrow(/abort|cancel/i)
@@ -134,7 +131,7 @@ describe.each([
 
   it('runs as the user of with()', async () => {
     const { kube, requests } = await connected()
-    const read = (user: string) => attached(kube.with({ impersonate: { user } }), {}, library).get(PODS)
+    const read = (user: string) => attached(kube.with({ impersonate: { user } })).get(PODS)
     await Promise.all([read('a'), read('b')])
     expect(requests.map(({ headers }) => headers['impersonate-user']).toSorted()).toEqual(['a', 'b'])
   })

@@ -51,7 +51,7 @@ export function checkInternals(library: Library): void {
   if (!Array.isArray(config.clusters)) return
   const members = {
     'KubeConfig.authenticators': haveCaches(authenticatorsOf(config)),
-    'KubeConfig.custom_authenticators': !('addAuthenticator' in config) || 'custom_authenticators' in config,
+    'KubeConfig.custom_authenticators': 'custom_authenticators' in config,
     'VersionApi.api': 'api' in new library.VersionApi(library.createConfiguration()),
   }
   const [missing] = Object.entries(members).find(([, isPresent]) => !isPresent) ?? []
@@ -61,7 +61,7 @@ export function checkInternals(library: Library): void {
   )
 }
 
-/** Reads the authenticators from both the instance and its class, because client-node 1.0 has a static list. */
+/** Reads the authenticators from both the instance and its class, because client-node before 1.4 has a static list. */
 function authenticatorsOf(kubeConfig: KubeConfig): Authenticator[] {
   return ([kubeConfig, kubeConfig.constructor] as KubeConfigInternals[]).flatMap((owner) => owner.authenticators ?? [])
 }

@@ -4,7 +4,7 @@ import * as clientNode from '@kubernetes/client-node'
 import { describeValue } from '../../lib/validate.ts'
 
 function unsupportedVersion(owner: string): TypeError {
-  return new TypeError(`${owner}: @kubernetes/client-node 0.x is not supported; install version 1.0 or later`)
+  return new TypeError(`${owner}: this @kubernetes/client-node is too old; install version 1.1.2 or later`)
 }
 
 export function checkClientNode(owner: string): void {
@@ -15,7 +15,9 @@ export function checkKubeConfig(owner: string, kubeConfig: clientNode.KubeConfig
   if (typeof kubeConfig?.makeApiClient !== 'function') {
     throw new TypeError(`${owner}: expected a KubeConfig of @kubernetes/client-node, got ${describeValue(kubeConfig)}`)
   }
-  if ('applyToRequest' in kubeConfig) throw unsupportedVersion(owner)
+  // A test double has no static list of authenticators, and need not have the method.
+  const isEarly1 = 'authenticators' in Object(kubeConfig.constructor) && !('addAuthenticator' in kubeConfig)
+  if (isEarly1 || 'applyToRequest' in kubeConfig) throw unsupportedVersion(owner)
 }
 
 /** The major version of the library that a KubeConfig, or its prototype, comes from. */

@@ -3,7 +3,7 @@ import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import type { RequestOptions } from '../../session/internal.ts'
 import { isStream } from '../streams.ts'
-import { acceptsDispatcher, dispatcherStorage, privateDispatcher, visibleDispatcher } from '../undici/internals.ts'
+import { acceptsDispatcher, dispatcherStorage, privateDispatcher, refuseOldRequest } from '../undici/internals.ts'
 
 /** The options of `fetch`, plus `freshRead`. */
 export interface FreshRequestInit extends RequestInit {
@@ -56,7 +56,7 @@ export class FetchRequest {
       init.body = snapshotBody(init.body)
     // Bypass any session inside the wrapped fetch, so that two retry loops do not multiply.
     this.init = { ...init, freshRead: false }
-    if (request) this.#inheritDispatcher(visibleDispatcher(request))
+    if (request && !this.init.dispatcher) refuseOldRequest(request)
   }
 
   /**
@@ -127,12 +127,9 @@ export class FetchRequest {
   }
 
   #inheritPrivateDispatcher(request: Request): void {
-    if (!this.init.dispatcher && dispatcherStorage(request) === 'private')
-      this.#inheritDispatcher(privateDispatcher(request))
-  }
-
-  #inheritDispatcher(dispatcher: unknown): void {
-    if (dispatcher) this.init.dispatcher ??= dispatcher
+    if (this.init.dispatcher || dispatcherStorage(request) !== 'private') return
+    const dispatcher = privateDispatcher(request)
+    if (dispatcher) this.init.dispatcher = dispatcher
   }
 }
 

@@ -217,11 +217,7 @@ describe('undici.request', () => {
     expect(server.requests).toMatchObject([{ url: `${PODS}/a?resourceVersion=7` }])
   })
 
-  it("names the required version when given undici 6's handlers", () => {
-    const dispatch = () =>
-      intercepted(instantSession()).dispatch({ origin: server.url, method: 'GET', path: PODS }, {
-        onConnect() {},
-      } as never)
-    expect(dispatch).toThrow('undici 7 or later')
+  it('names the required version if undici composes it without an origin', () => {
+    expect(() => freshReadInterceptor(instantSession())(() => true)).toThrow('undici 8.10.2 or later')
   })
 })

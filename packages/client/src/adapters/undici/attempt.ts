@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 
-// undici's interceptor API is described structurally, so that any copy of undici 7 or later fits.
+// undici's interceptor API is described structurally, so that any copy of undici fits.
 
 export type UndiciHeaders = Record<string, string | string[] | undefined>
 

@@ -1,15 +1,13 @@
-import * as undici8 from 'undici'
-import * as undici7 from 'undici-7'
+import * as undici from 'undici'
 import { describe, expect, it } from 'vitest'
 import { dispatcherStorage, globalDispatcher, plainAgentOptions } from './internals.ts'
 
-describe.each([
-  ['7', undici7 as unknown as typeof undici8],
-  ['8', undici8],
-])('undici %s', (_, { Agent, MockAgent, Pool, Request }) => {
+describe('undici', () => {
+  const { Agent, MockAgent, Pool, Request } = undici
+
   it("keeps an Agent's options and factory where they are read", () => {
     const connect = { ca: 'certificate' }
-    const factory = (origin: string | URL): undici8.Dispatcher => new Pool(origin)
+    const factory = (origin: string | URL): undici.Dispatcher => new Pool(origin)
     expect(plainAgentOptions(new Agent({ connect }))).toMatchObject({
       connect,
       factory: undefined,
@@ -26,10 +24,10 @@ describe.each([
 
   it("keeps a Request's dispatcher where it is read", () => {
     const request = new Request('http://localhost') as unknown as globalThis.Request
-    expect(dispatcherStorage(request)).toMatch(/visible|private/)
+    expect(dispatcherStorage(request)).toBe('private')
   })
 })
 
 it('finds the global dispatcher of undici 8', () => {
-  expect(globalDispatcher()).toBe(undici8.getGlobalDispatcher())
+  expect(globalDispatcher()).toBe(undici.getGlobalDispatcher())
 })

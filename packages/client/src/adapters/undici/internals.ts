@@ -7,7 +7,6 @@ import { asksForStream } from '../../protocol/request-path.ts'
 type Channels = Record<'subscribe' | 'unsubscribe', (name: string, listener: (message: never) => void) => void>
 
 interface DispatchedRequest {
-  readonly origin: unknown
   readonly path: string
   readonly upgrade: unknown
   bodyTimeout?: number | undefined
@@ -21,20 +20,6 @@ function subscribe<Message>(name: `undici:${string}`, listener: (message: Messag
 
 function onRequest(listener: (request: DispatchedRequest) => void): () => void {
   return subscribe<{ request: DispatchedRequest }>('undici:request:create', ({ request }) => listener(request))
-}
-
-/** Calls `dispatch`, and returns its result and the origin that the request went to (`undefined` if it was queued). */
-export function observeOrigin<T>(path: string, dispatch: () => T): { result: T; origin: string | undefined } {
-  let origin: string | undefined
-  const unsubscribe = onRequest((request) => {
-    if (request.path === path) origin ??= String(request.origin)
-  })
-  try {
-    const result = dispatch()
-    return { result, origin }
-  } finally {
-    unsubscribe()
-  }
 }
 
 /** Opens a watch or a log stream at `path` without undici's timeout, which ends a body after 300 quiet seconds. */
@@ -56,13 +41,9 @@ export interface TcpSocket {
 }
 
 /** Finds an undici WebSocket's TCP socket. Call it while the WebSocket is connecting. It resolves after `handshake`. */
-export async function findTcpSocket(
-  webSocket: { addEventListener(type: 'open', listener: () => void): void },
-  handshake: Promise<unknown>,
-): Promise<TcpSocket | undefined> {
+export async function findTcpSocket(webSocket: object, handshake: Promise<unknown>): Promise<TcpSocket | undefined> {
   const candidates: TcpSocket[] = []
   let found: TcpSocket | undefined
-  let justOpened: TcpSocket | undefined
   const subscriptions = [
     subscribe<{ request: DispatchedRequest; socket: TcpSocket }>('undici:client:sendHeaders', ({ request, socket }) => {
       // Skip HTTP/2 connections, because they carry other requests too.
@@ -71,16 +52,11 @@ export async function findTcpSocket(
     subscribe<{ address?: { port?: number }; websocket?: object }>(
       'undici:websocket:open',
       ({ address, websocket }) => {
-        const socket = candidates.findLast(({ localPort }) => localPort && localPort === address?.port)
-        if (websocket === webSocket) found = socket
-        if (websocket) return
-        // Older undici versions do not say which WebSocket opened. Keep the socket for the `open` event that follows.
-        justOpened = socket
-        queueMicrotask(() => (justOpened = undefined))
+        if (websocket === webSocket)
+          found = candidates.findLast(({ localPort }) => localPort && localPort === address?.port)
       },
     ),
   ]
-  webSocket.addEventListener('open', () => (found ??= justOpened))
   try {
     await handshake
     return found
@@ -90,9 +66,10 @@ export async function findTcpSocket(
   }
 }
 
-/** Reads a Request's dispatcher in an application's undici 6, which keeps it under a symbol that `clone()` drops. */
-export function visibleDispatcher(request: Request): unknown {
-  return symbolProperty(request, 'dispatcher')
+/** undici 6 keeps a Request's dispatcher under a symbol that `clone()` drops, so a retry would bypass it. */
+export function refuseOldRequest(request: Request): void {
+  if (symbolProperty(request, 'dispatcher'))
+    throw new TypeError("FreshRead: this Request's undici is too old; upgrade it, or pass the dispatcher to fetch")
 }
 
 function symbolProperty(object: object, name: string): unknown {
@@ -123,7 +100,7 @@ export function plainAgentOptions(agent: { readonly dispatch?: unknown }): Agent
   return { ...options, factory: factory.name === 'defaultFactory' ? undefined : factory }
 }
 
-type DispatcherStorage = 'none' | 'visible' | 'private' | 'unreadable'
+type DispatcherStorage = 'none' | 'private' | 'unreadable'
 
 const storageByClass = new WeakMap<object, DispatcherStorage>()
 
@@ -140,7 +117,6 @@ export function dispatcherStorage(request: Request): DispatcherStorage {
     if (!acceptsDispatcher(request)) return 'none'
     const dispatcher = {}
     const sample = Reflect.construct(request.constructor, [request.url, { dispatcher }]) as Request
-    if (visibleDispatcher(sample) === dispatcher) return 'visible'
     return privateDispatcher(sample) === dispatcher ? 'private' : 'unreadable'
   }
   const storage = storageByClass.get(request.constructor) ?? check()
@@ -154,7 +130,7 @@ interface Inspector {
 }
 
 /**
- * Reads a Request's dispatcher in undici 7 or later, so that a copy with another URL can use it. It is a `#private`
+ * Reads a Request's dispatcher, so that a copy with another URL can use it. It is a `#private`
  * field, which only V8's inspector can read. An in-process inspector session is synchronous and opens no port.
  */
 export function privateDispatcher(request: Request): unknown {

@@ -1,6 +1,5 @@
 import { Readable } from 'node:stream'
-import * as undici8 from 'undici'
-import * as undici7 from 'undici-7'
+import * as undici from 'undici'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   POD,
@@ -25,16 +24,13 @@ const OBJECT = `${PODS}/a`
 const PINNED = `${OBJECT}?resourceVersion=7`
 const urlsOf = ({ requests }: RecordingServer) => requests.map(({ url }) => url)
 
-async function send(dispatcher: undici8.Dispatcher, options: object = {}) {
+async function send(dispatcher: undici.Dispatcher, options: object = {}) {
   const { statusCode, body } = await dispatcher.request({ method: 'GET', path: OBJECT, ...options })
   return [statusCode, await body.text()]
 }
 
-describe.each([
-  ['7', undici7 as unknown as typeof undici8],
-  ['8', undici8],
-])('undici %s', (_, undici) => {
-  const kinds = (['Client', 'Pool', 'BalancedPool', 'RoundRobinPool'] as const).filter((kind) => kind in undici)
+describe('undici', () => {
+  const kinds = ['Client', 'Pool', 'RoundRobinPool'] as const
 
   it.each(kinds)("shares a %s's pins with its own cluster only", async (kind) => {
     const other = await startRecordingServer()
@@ -49,10 +45,32 @@ describe.each([
     expect(Object.keys(session.exportPins().servers)).toEqual([server.url, other.url])
   })
 
+  it('needs an origin in the requests of a BalancedPool', async () => {
+    const pool = new undici.BalancedPool(server.url).compose(freshReadInterceptor(await pinnedSession(server)))
+    await expect(send(pool, { method: 'PUT', body: '{}' })).rejects.toThrow('the request has no origin')
+    await send(pool, { origin: server.url })
+    expect(urlsOf(server)).toEqual([PINNED])
+  })
+
+  it.each(['MockAgent', 'MockPool'])('retries through a %s', async (kind) => {
+    const agent = new undici.MockAgent()
+    agent.disableNetConnect()
+    const pool = agent.get(server.url)
+    pool.intercept({ path: OBJECT }).reply(429, '', { headers: { 'retry-after': '1' } })
+    pool.intercept({ path: OBJECT }).reply(200, 'mocked')
+    const dispatcher = (kind === 'MockAgent' ? agent : pool).compose(freshReadInterceptor(instantSession()))
+    expect(await send(dispatcher, kind === 'MockAgent' ? { origin: server.url } : {})).toEqual([200, 'mocked'])
+  })
+
+  it("refuses a Request whose dispatcher undici 6's clone() would drop", async () => {
+    const request = Object.assign(new Request(server.url + OBJECT), { [Symbol('dispatcher')]: {} })
+    await expect(instantSession().fetch(request)).rejects.toThrow('undici is too old')
+  })
+
   it('keeps pins apart when an inner interceptor hides the origin', async () => {
     const other = await startRecordingServer()
     onTestFinished(other.close)
-    const deferred: undici8.Dispatcher.DispatcherComposeInterceptor = (dispatch) => (options, handler) =>
+    const deferred: undici.Dispatcher.DispatcherComposeInterceptor = (dispatch) => (options, handler) =>
       !!setImmediate(dispatch, options, handler)
     const interceptor = freshReadInterceptor(instantSession({ plainReads: 'pin' }))
     const pools = [server, other].map(({ url }) => new undici.Pool(url).compose(deferred, interceptor))
@@ -71,7 +89,7 @@ describe.each([
     ],
     ['a throttled write', () => ({ method: 'PUT', body: '{}' }), [throttled]],
   ])('finishes %s that started before close()', async (_, options, replies) => {
-    const run = (dispatcher: undici8.Dispatcher) =>
+    const run = (dispatcher: undici.Dispatcher) =>
       record(server, replies, () =>
         Promise.all([send(dispatcher, { origin: server.url, ...options() }), dispatcher.close()]),
       )
@@ -91,7 +109,7 @@ describe.each([
 })
 
 it('tracks a Pool by its own origin, whichever one a request names', async () => {
-  const pool = new undici8.Pool(server.url).compose(freshReadInterceptor(await pinnedSession(server)))
+  const pool = new undici.Pool(server.url).compose(freshReadInterceptor(await pinnedSession(server)))
   await send(pool, { origin: 'http://kube.test' })
   expect(urlsOf(server)).toEqual([PINNED])
 })

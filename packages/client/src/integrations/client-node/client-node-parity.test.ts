@@ -171,8 +171,16 @@ describe.each(clientNodeVersions)('client-node %s', (_, k8s) => {
   })
 })
 
+it('names the required version when given a KubeConfig of client-node 1.0', () => {
+  class Early {
+    static authenticators = []
+    makeApiClient(): void {}
+  }
+  expect(() => attachKubeConfig(new Early() as never, instantSession())).toThrow('install version 1.1.2 or later')
+})
+
 it('names the required version when given a KubeConfig of client-node 0.x', () => {
   const old = { makeApiClient() {}, applyToRequest() {} } as never
-  expect(() => attachKubeConfig(old, instantSession())).toThrow('install version 1.0 or later')
-  expect(() => makeKubeClient(old)).toThrow('install version 1.0 or later')
+  expect(() => attachKubeConfig(old, instantSession())).toThrow('install version 1.1.2 or later')
+  expect(() => makeKubeClient(old)).toThrow('install version 1.1.2 or later')
 })

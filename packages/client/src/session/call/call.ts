@@ -127,13 +127,9 @@ export abstract class Call<A extends AdapterResponse, Context extends CallContex
     return this.signal
   }
 
-  /**
-   * It is `undefined` until the call has taken over an attempt that is already in flight, whose result is due. A nested
-   * request has none, because it belongs to the outer adapter's session.
-   */
+  /** A nested request has none, because it belongs to the outer adapter's session. */
   get closer(): Closer | undefined {
-    if (this.settings.isNested) return undefined
-    return this.lastAttempt || !this.exchange.isAlreadySent ? this.context.closer : undefined
+    return this.settings.isNested ? undefined : this.context.closer
   }
 
   /** The attempts so far, or `undefined` before the first failure. An attempt in flight has the status 0. */

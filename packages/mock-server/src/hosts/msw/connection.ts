@@ -18,7 +18,7 @@ export const connections: WeakMap<Request, Connection> = new WeakMap()
 
 /**
  * Requests to the user's own HTTP server in the test process, at a path that the mock server also serves, such as
- * `/healthz`. The guard (guard.ts) does not block these requests, and a mock server without a `baseUrl` ignores them.
+ * `/healthz`. The guard (guard/route.ts) does not block these requests, and a mock server without a `baseUrl` ignores them.
  */
 export const applicationRequests: WeakSet<Request> = new WeakSet()
 

@@ -41,12 +41,10 @@ export function observeLinks(prototype: WebSocketHandler, isOwn: (handler: WebSo
 }
 
 function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandler) => boolean): Patch {
-  // Older versions of msw 2 have no run(), so patch predicate() instead. It receives the connection in a MessageEvent.
-  const name = prototype.run === undefined ? 'predicate' : 'run'
-  const unpatched = prototype[name]
+  const unpatched = Reflect.get(prototype, 'run')
   const method = new Proxy(unpatched, {
-    apply(original, handler: WebSocketHandler, args: [{ client?: Client; event?: MessageEvent<{ client: Client }> }]) {
-      const client = args[0].client ?? args[0].event?.data.client
+    apply(original, handler: WebSocketHandler, args: [{ client?: Client }]) {
+      const { client } = args[0]
       if (client === undefined || isOwn(handler)) return Reflect.apply(original, handler, args)
       const links = linksOf(client)
       const result: unknown = Reflect.apply(original, handler, args)
@@ -58,11 +56,11 @@ function applyPatch(prototype: WebSocketHandler, isOwn: (handler: WebSocketHandl
       return result
     },
   })
-  Object.assign(prototype, { [name]: method })
+  prototype.run = method
   const restore = (): void => {
     // If other code has patched the method after us, restoring the original would undo that patch too, so do nothing.
-    if (prototype[name] !== method) return
-    Object.assign(prototype, { [name]: unpatched })
+    if (prototype.run !== method) return
+    prototype.run = unpatched
     patches.delete(prototype)
   }
   const patch = { observers: new Set<symbol>(), restore }

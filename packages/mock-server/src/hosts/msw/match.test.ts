@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
-import { isAllowedCluster } from './allowed-clusters.ts'
+import { isAllowedCluster } from './guard/allowed-clusters.ts'
 import { urlMatcher } from './match.ts'
 
 const on = (address: Parameters<typeof urlMatcher>[0], url: string): string | undefined =>

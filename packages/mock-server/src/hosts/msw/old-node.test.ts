@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { startListener } from '../../../test/recording-listener.ts'
 import { blockRealClusters, setupKubeServer } from '../msw.ts'
-import { guardNetwork } from './node/network-guard.ts'
+import { guardNetwork } from './guard/network-guard.ts'
 
 beforeEach(() => {
   const { node } = process.versions

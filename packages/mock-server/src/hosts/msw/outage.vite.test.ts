@@ -7,7 +7,7 @@ import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { nodePost, outageAfterNextWrite, PATH, POST, REFUSED, rootCause, SECRET } from '../../../test/outage.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 
-// msw 2.0 connects before it asks the handlers, so the address must be the test's own.
+// A request that escapes must reach a server of this test.
 let url: string
 beforeAll(async () => {
   const fallback = createServer((_, response) => response.writeHead(418).end()).listen(0, '127.0.0.1')
@@ -19,17 +19,14 @@ beforeAll(async () => {
 const VERSIONS = {
   '3': () => Promise.all([vi.importActual('msw'), import('msw/node')]),
   '2': () => Promise.all([import('msw-v2'), import('msw-v2/node')]),
-  '2.7': () => Promise.all([import('msw-v2.7'), import('msw-v2.7/node')]),
-  '2.0': () => Promise.all([import('msw-v2.0'), import('msw-v2.0/node')]),
 }
 
-describe.each(['3', '2', '2.7', '2.0'] as const)("an outage in the user's own set-up of msw %s", (version) => {
+describe.each(['3', '2'] as const)("an outage in the user's own set-up of msw %s", (version) => {
   let server: KubeServer
   beforeAll(async () => {
     const [msw, { setupServer }] = await VERSIONS[version]()
     vi.resetModules()
-    // A mocked module throws for a missing export.
-    vi.doMock('msw', () => ({ WebSocketHandler: undefined, ...(msw as object) }))
+    vi.doMock('msw', () => msw as object)
     const { kubeHandlers } = await import('./handlers.ts')
     server = (await import('../../server/kube-server.ts')).createKubeServer()
     const network = setupServer(...(kubeHandlers(server) as never[]))
@@ -47,7 +44,7 @@ describe.each(['3', '2', '2.7', '2.0'] as const)("an outage in the user's own se
 
   it('refuses new requests', async () => {
     const end = server.control.outage()
-    const message = version === '2.0' ? 'Failed to fetch' : 'fetch failed'
+    const message = 'fetch failed'
     await expect(fetch(url + PATH, POST)).rejects.toMatchObject({ name: 'TypeError', message, cause: REFUSED })
     await expect(nodePost(url)).rejects.toMatchObject({ name: 'Error', ...REFUSED })
     await expect(axios.post(url + PATH, SECRET, { proxy: false })).rejects.toMatchObject({ cause: REFUSED })
@@ -69,8 +66,7 @@ describe.each(['3', '2', '2.7', '2.0'] as const)("an outage in the user's own se
     await expect(watch.text()).rejects.toThrow('terminated')
   })
 
-  // msw 2.6 added WebSockets.
-  it.skipIf(version === '2.0')('breaks open and new WebSockets', async () => {
+  it('breaks open and new WebSockets', async () => {
     const open = () => new WebSocket(`${url.replace('http', 'ws')}/api/v1/namespaces?watch=true`)
     const socket = open()
     await once(socket, 'message')

@@ -1,6 +1,5 @@
 import type { AnyHandler, WebSocketHandler } from 'msw'
-// Use a namespace import. Versions before msw 2.6 lack the WebSocket exports, so importing them by name would throw on
-// load.
+// With an old msw, a named import would throw on load, before `kubeHandlers()` could name the required version.
 import * as msw from 'msw'
 import { serverBehind, type KubeServer } from '../../server/kube-server.ts'
 import {
@@ -14,7 +13,7 @@ import {
 import { earlierLinks, observeLinks, type EarlierLinks } from './earlier-links.ts'
 import type { Diagnose } from './setup-warnings.ts'
 import type { UrlMatcher } from './match.ts'
-import { guardPassthrough, socketOf, type SocketConnection as Connection } from './socket-guard.ts'
+import { guardPassthrough, socketOf, type SocketConnection as Connection } from './guard/websocket-guard.ts'
 
 type Client = Connection['client']
 type Serve = (connection: Connection, path: string) => Promise<void>
@@ -66,7 +65,7 @@ export function webSocketHandler(server: KubeServer, match: UrlMatcher, diagnose
     if (links === undefined) await diagnose(toHttpUrl(connection.client.url), path, connect(server, connection, path))
     else if (!links.hasSent) await connect(server, connection, path, links)
   }
-  const handler = prototype.run === undefined ? listeningHandler(serve, match) : runningHandler(serve, match)
+  const handler = runningHandler(serve, match)
   kubeHandlers.set(handler, () => {
     unsubscribe?.()
     stopObserving()
@@ -90,27 +89,6 @@ function runningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
     return run(connection, context)
   }
   return handler
-}
-
-/**
- * One catch-all `ws.link()`, shared by all handlers from `listeningHandler`. Each call to `ws.link()` adds a permanent
- * listener, and Node warns of a leak if there are more than ten.
- */
-let anyUrl: msw.WebSocketLink | undefined
-
-/** Creates the handler for older versions of msw 2, which have no `run()` and pass a MessageEvent to `predicate()`. */
-function listeningHandler(serve: Serve, match: UrlMatcher): WebSocketHandler {
-  const pathOf = ({ client }: Connection): string | undefined => match(toHttpUrl(client.url))
-  anyUrl ??= msw.ws.link(/.*/)
-  const handler = anyUrl.addEventListener(
-    'connection',
-    (connection) => void serve(connection as Connection, pathOf(connection as Connection)!),
-  )
-  const predicate = ({ event }: { event: MessageEvent<Connection> }): boolean => {
-    guardPassthrough(event.data)
-    return pathOf(event.data) !== undefined
-  }
-  return Object.assign(handler, { predicate })
 }
 
 /**
@@ -144,8 +122,7 @@ async function connect(
   if (closed.signal.aborted || socket.readyState > socket.OPEN) return session.onClose()
   // Report the negotiated subprotocol. MSW would report the first one offered, which may be the bearer token.
   Object.defineProperty(socket, 'protocol', { get: () => session.protocol ?? '', set() {} })
-  // Start the session once the socket is open. It may be open already, because older versions of msw 2 do not wait for
-  // the handler.
+  // Start the session once the socket is open. It may be open already, because msw 2 does not wait for the handler.
   if (socket.readyState === socket.OPEN) session.onOpen(peer)
   else socket.addEventListener('open', () => closed.signal.aborted || session.onOpen(peer), { once: true })
   forwardTo(session)

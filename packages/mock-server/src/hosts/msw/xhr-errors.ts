@@ -1,5 +1,5 @@
 import type { HttpRequestEvent } from '@mswjs/interceptors'
-import { BlockedError } from './blocked-error.ts'
+import { BlockedError } from './guard/blocked-error.ts'
 
 /**
  * Gives the `error` event of a blocked XMLHttpRequest the error's message and code. axios reports that message, and a

@@ -39,8 +39,8 @@ export class TestServers {
     let timerHint: string | undefined
     const checkTimers = (): void => void (timerHint ??= waitingTimerHint(this.#byTask.get(task)?.server))
     // Check for pending fake timers at the moment the test times out, before an `afterEach` hook restores the real
-    // timers. From vitest 3.2, the test's signal aborts at that moment.
-    signal?.addEventListener('abort', checkTimers)
+    // timers. The test's signal aborts at that moment.
+    signal.addEventListener('abort', checkTimers)
     const release = async (): Promise<void> => {
       if (--holders === 0) await this.#close(task)
     }
@@ -51,7 +51,7 @@ export class TestServers {
         checkTimers()
         requests = failureReport(own.server)
       }
-      signal?.removeEventListener('abort', checkTimers)
+      signal.removeEventListener('abort', checkTimers)
       return release()
     })
     onTestFailed(() => {
@@ -64,7 +64,7 @@ export class TestServers {
 
   /**
    * Closes the servers that earlier tests or attempts left open. vitest can skip a fixture's teardown if an `afterEach`
-   * hook or another teardown fails. Older versions also skip `onTestFinished` hooks after `skip()` and before a retry.
+   * hook or another teardown fails.
    */
   async closeAbandoned(current: Task): Promise<void> {
     for (const task of this.#byTask.keys()) {

@@ -3,7 +3,6 @@ import type { IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { PassThrough } from 'node:stream'
 import * as undici from 'undici'
-import * as undici7 from 'undici-7'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
 import { startRecordingServer } from '../../../../test/support/stubs/recording-server.ts'
@@ -26,10 +25,6 @@ async function collect(lines: AsyncIterable<string>, into: string[] = []): Promi
 describe.each<[string, WebSocketFactory]>([
   ['ws', (url, protocols) => new WebSocket(url, protocols)],
   ["Node's WebSocket", globalWebSocket],
-  [
-    "undici 7.0's WebSocket",
-    (url, protocols) => new undici7.WebSocket(url, { protocols, dispatcher: new undici7.Agent() }),
-  ],
 ])('over %s', (name, create) => {
   async function setUp() {
     const server = new WebSocketServer({ host: '127.0.0.1', port: 0 })

@@ -81,7 +81,6 @@ export class OrderedWrite {
       if (!name) return true
       this.#place = this.#join(name)
     }
-    if (exchange.isAlreadySent) return true
     if (this.#place.first !== this.#place && !(await this.#waitAt(this.#place))) return false
     return !this.#followsRelative || this.#waitAt(this.#joinRelatives()!)
   }

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { createRequire } from 'node:module'
 import type * as Ws from 'ws'
 import { toHttpUrl } from '../../websocket.ts'
-import { isRealWebSocket } from '../socket-guard.ts'
+import { isRealWebSocket } from '../guard/websocket-guard.ts'
 import { replaceGlobal } from './globals.ts'
 
 /** The second argument that only Node's `WebSocket` accepts. */

@@ -37,6 +37,6 @@ export function onConnectionFirst(listener: (event: ConnectionEvent) => void): (
 function unsupported(member: string): Error {
   return new Error(
     `Cannot intercept requests: the installed @mswjs/interceptors has no ${member}. ` +
-      'Pin @mswjs/interceptors to 0.45.15 and msw to 3.0.13, or use kubeHandlers() or serve().',
+      'Upgrade FreshRead, or use kubeHandlers() or serve().',
   )
 }

@@ -1,4 +1,0 @@
-import { setupServer } from 'msw/node'
-import { itKeepsTheGuardsRules } from '../../../test/lasting-guard.ts'
-
-itKeepsTheGuardsRules(setupServer)
