@@ -77,7 +77,7 @@ export default defineConfig({
     projects: projectsOfRun().map((test) => ({ extends: true, test })),
     sequence: { sequencer: SlowestFirstSequencer },
     setupFiles: ['./test/setup/properties.ts', './test/setup/fail-on-warnings.ts'],
-    reporters: [['dot', { silent: 'passed-only' }], './scripts/summary-reporter.ts'],
+    reporters: [['dot', { silent: 'passed-only' }], './test/setup/summary-reporter.ts'],
     testTimeout: TEST_TIMEOUT_MS,
     hookTimeout: TEST_TIMEOUT_MS,
     expect: { poll: { timeout: WAIT_TIMEOUT_MS } },

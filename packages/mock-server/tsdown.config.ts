@@ -1,5 +1,5 @@
 import { defineConfig } from 'tsdown'
-import { dataAsText } from '../../scripts/data-as-text.ts'
+import { dataAsText } from '../../scripts/build/data-as-text.ts'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'

@@ -2,7 +2,7 @@
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
 import type { Rolldown, UserConfig } from 'tsdown'
-import { dataAsText } from '../data-as-text.ts'
+import { dataAsText } from '../build/data-as-text.ts'
 import { inlinedLicenses } from './inlined.ts'
 import { buildEntries } from './manifests.ts'
 import { checkWebGlobals } from './web-globals.ts'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isTest } from '../layers.ts'
+import { isTest } from '../check/import-rules.ts'
 
 /** A short hash of the paths and contents of a directory's source files. It is the same on every platform. */
 export function sourceHash(directory: string): string {

@@ -9,7 +9,7 @@ import type { AxiosInstance, AxiosResponse } from 'axios'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import type { KubeClient } from '../../packages/client/src/index.ts'
 import { type ServeOptions, serve } from '../../packages/mock-server/src/hosts/http.ts'
-import { samplesOf } from '../../scripts/samples.ts'
+import { samplesOf } from '../../scripts/docs/samples.ts'
 import { importSample, sampleFolder } from './sample-folder.ts'
 
 type Sample = { http: AxiosInstance; watch: AxiosResponse }

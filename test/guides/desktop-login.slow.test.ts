@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { nodeScript, printToken, temporaryFile } from '../../packages/client/test/support/credential-setup.ts'
 import { kubeconfigFile } from '../../packages/client/test/support/kubeconfig-file.ts'
 import { serve } from '../../packages/mock-server/src/hosts/http.ts'
-import { samplesOf } from '../../scripts/samples.ts'
+import { samplesOf } from '../../scripts/docs/samples.ts'
 import { allowWarning } from '../setup/warnings.ts'
 import { importSample } from './sample-folder.ts'
 

@@ -8,7 +8,7 @@ import { KubeClient } from '../../packages/client/src/index.ts'
 import { serve } from '../../packages/mock-server/src/hosts/http.ts'
 import { type KubeServer, createKubeServer } from '../../packages/mock-server/src/index.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
-import { samplesOf } from '../../scripts/samples.ts'
+import { samplesOf } from '../../scripts/docs/samples.ts'
 
 const PAGE = 'docs/everyday-tasks.md'
 const NAMESPACE = 'freshread-tasks'

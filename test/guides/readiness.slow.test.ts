@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { waitForPods } from '../../examples/cluster/wait-for-pods.ts'
 import { KubeCache, KubeClient } from '../../packages/client/src/index.ts'
 import { createKubeServer } from '../../packages/mock-server/src/index.ts'
-import { samplesOf } from '../../scripts/samples.ts'
+import { samplesOf } from '../../scripts/docs/samples.ts'
 import { allowWarning } from '../setup/warnings.ts'
 import { importSample } from './sample-folder.ts'
 

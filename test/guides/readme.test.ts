@@ -1,4 +1,4 @@
-// Checks what the README repeats from the manual or quotes from the client. scripts/readme.test.ts runs its samples.
+// Checks what the README repeats from the manual or quotes from the client. test/guides/samples.slow.test.ts runs its samples.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { toString } from 'mdast-util-to-string'

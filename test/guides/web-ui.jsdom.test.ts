@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-// Runs the recipes of docs/testing/web-ui.md unchanged. `scripts/readme.test.ts` only type-checks them, because they
+// Runs the recipes of docs/testing/web-ui.md unchanged. `test/guides/samples.slow.test.ts` only type-checks them, because they
 // need a DOM and declare their pages.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,7 +7,7 @@ import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { KubeClient } from '../../packages/client/src/index.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../packages/mock-server/src/index.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
-import { samplesOf } from '../../scripts/samples.ts'
+import { samplesOf } from '../../scripts/docs/samples.ts'
 import { PAGES } from './web-ui-pages.ts'
 
 // The page's first sample is no recipe: it reads the reader's own CRD.

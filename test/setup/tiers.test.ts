@@ -28,18 +28,18 @@ it('`pnpm test` and `pnpm test:slow` together run each test file once', () => {
 it.each(['test', 'test:watch'])('`pnpm %s FILE` runs the named files of any tier', (script) => {
   const files = [
     'packages/client/src/session/retry/budget.test.ts',
-    'scripts/layers.test.ts',
+    'scripts/check/import-rules.test.ts',
     'test/setup/tiers.test.ts',
   ]
   expect(filesOf(script, ...files).sort()).toEqual(files)
 })
 
 it("`pnpm test` does not mistake an option's value for a file", () => {
-  expect(filesOf('test', '-t', 'retries')).not.toContain('scripts/layers.test.ts')
+  expect(filesOf('test', '-t', 'retries')).not.toContain('scripts/check/import-rules.test.ts')
 })
 
 it('`pnpm test -- FILE` runs only that file', () => {
-  expect(filesOf('test', '--', 'scripts/layers.test.ts')).toEqual(['scripts/layers.test.ts'])
+  expect(filesOf('test', '--', 'scripts/check/import-rules.test.ts')).toEqual(['scripts/check/import-rules.test.ts'])
 })
 
 it(

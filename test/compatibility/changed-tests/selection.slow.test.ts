@@ -46,7 +46,10 @@ test('adds the files that always run, and lists each file once', () => {
 
 test("this repository always runs the guards' tests and the README's samples", () => {
   expect(selectTests(ROOT, 'HEAD')).toEqual(
-    expect.arrayContaining(['packages/mock-server/src/hosts/msw/guard/fail-closed.test.ts', 'scripts/readme.test.ts']),
+    expect.arrayContaining([
+      'packages/mock-server/src/hosts/msw/guard/fail-closed.test.ts',
+      'test/guides/samples.slow.test.ts',
+    ]),
   )
 })
 

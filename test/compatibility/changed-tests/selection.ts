@@ -13,7 +13,7 @@ const ALWAYS_RUN: readonly string[] = [
   'packages/client/src/node/http/mocked-http.vite.test.ts',
   'packages/client/test/connections/connect-interception.test.ts',
   // The README's and the quick start's samples.
-  'scripts/readme.test.ts',
+  'test/guides/samples.slow.test.ts',
   'test/guides/readme.test.ts',
   'test/guides/quick-start.slow.test.ts',
   'examples/demo/demo.test.ts',

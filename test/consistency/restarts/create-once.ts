@@ -1,7 +1,7 @@
 // Loads the manual's recipe for a create that survives a lost response, so that the checks run the page's own text.
 import { stripTypeScriptTypes } from 'node:module'
 import type { KubeObject, ResourceClient } from '@freshread/client'
-import { samplesOf } from '../../../scripts/samples.ts'
+import { samplesOf } from '../../../scripts/docs/samples.ts'
 
 type CreateOnce = (resource: ResourceClient, object: KubeObject, options?: object) => Promise<KubeObject>
 

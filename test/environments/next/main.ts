@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { requireBrowser } from '../../support/browser/index.ts'
-import { followGuide } from '../../../scripts/follow-guide.ts'
+import { followGuide } from '../../../scripts/docs/follow-guide.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { Project } from '../installs/project.ts'
 

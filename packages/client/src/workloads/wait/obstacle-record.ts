@@ -5,7 +5,7 @@ import { LruMap } from '../../lib/lru-map.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { hasCauses } from '../status/cause/find-cause.ts'
 import { containerStatusesOf } from '../status/object-state.ts'
-import { Stall } from './stall.ts'
+import { ObstacleVerdicts } from './obstacle-verdicts.ts'
 
 const MAX_STATES = 100
 
@@ -13,8 +13,8 @@ const MAX_STATES = 100
 export class ObstacleRecord {
   /** The object, if it is pending and something may block it. */
   object: KubeObject | undefined
-  /** Progress replaces the stall, so a search in flight records its verdict where nobody reads it. */
-  stall: Stall
+  /** Progress replaces the verdicts, so a search in flight records its verdict where nobody reads it. */
+  verdicts: ObstacleVerdicts
   readonly #resource: ResourceClient
   /** Only a new state counts as progress, because a crashing container makes its workload's counts go up and down. */
   readonly #states = new LruMap<true>(MAX_STATES)
@@ -25,17 +25,17 @@ export class ObstacleRecord {
   constructor(resource: ResourceClient) {
     this.#resource = resource
     this.#pendingSince = monotonicNow(resource.client.session.options.clock)
-    this.stall = new Stall(this.#pendingSince)
+    this.verdicts = new ObstacleVerdicts(this.#pendingSince)
   }
 
   /** The cause that the last search found, unless the object has progressed since. */
   get cause(): string | undefined {
-    return this.object && this.stall.causeOf(this.object)
+    return this.object && this.verdicts.causeOf(this.object)
   }
 
   /** How long the object has made no progress although it should. */
   pendingMs(now: number): number {
-    return this.stall.isJobRunning ? 0 : now - (this.#pendingSince ?? now)
+    return this.verdicts.isJobRunning ? 0 : now - (this.#pendingSince ?? now)
   }
 
   /** Records a state of the object, which is `undefined` if it is missing. */
@@ -47,7 +47,7 @@ export class ObstacleRecord {
     this.#hasExisted ||= !!object
     // A Job's container may be ready between its crashes, so even a running Job progresses only with a new state.
     const hasProgressed = object && !isMet ? this.#isNewState(object) : this.#hasExisted
-    if (hasProgressed) this.stall = new Stall(now)
+    if (hasProgressed) this.verdicts = new ObstacleVerdicts(now)
     // A deletion has its own error or warning, whereas an object that has never existed stays pending.
     const isPending = object ? !!this.object && !job?.status?.ready : !isMet && !this.#hasExisted
     if (!isPending) this.#pendingSince = undefined
