@@ -85,7 +85,7 @@ describe.skipIf(!hasBrowser)('journal', () => {
     const featureGates = { ConsistentListFromCacheSkipTimeoutFallback: true }
     const { url, server } = await startServer({ featureGates, tuning: { blockTimeout: 20 } })
     const { control } = server
-    control.failNext({ status: 429 })
+    control.failNext({ status: 429, retryAfterSeconds: 0 })
     await server.fetch(`${SECRETS}?kind=bare`)
     control.failNext({ status: 429, retryAfterSeconds: 7 })
     await server.fetch(`${SECRETS}?kind=advised`)
