@@ -287,9 +287,6 @@ importers:
         specifier: ^5.5.0
         version: 5.5.0
     devDependencies:
-      '@bufbuild/protobuf':
-        specifier: ^2.17.0
-        version: 2.17.0
       '@freshread/core':
         specifier: workspace:*
         version: link:../core
@@ -395,9 +392,6 @@ importers:
         specifier: '*'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(msw@3.0.13(@types/node@26.6.13)(graphql@16.16.0)(supports-color@7.2.0)(typescript@7.1.2)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
     devDependencies:
-      '@bufbuild/protobuf':
-        specifier: ^2.17.0
-        version: 2.17.0
       '@exodus/bytes':
         specifier: ^1.16.0
         version: 1.16.0(@noble/hashes@2.5.1)
@@ -505,9 +499,6 @@ importers:
 
   packages/page:
     devDependencies:
-      '@bufbuild/protobuf':
-        specifier: ^2.17.0
-        version: 2.17.0
       '@codemirror/commands':
         specifier: ^6.11.2
         version: 6.11.2

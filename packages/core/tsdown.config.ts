@@ -18,7 +18,7 @@ const esm = defineConfig({
   sourcemap: true,
   // Matches package names and `node:` modules, but not a Windows path such as `c:\src`. Two packages are inlined, because
   // core needs only a few lines of each.
-  deps: { neverBundle: [/^(?!@bufbuild\/|@exodus\/)[a-z@][^:]/], onlyBundle: false },
+  deps: { neverBundle: [/^(?!@exodus\/)[a-z@][^:]/], onlyBundle: false },
   plugins: [
     inlinedLicenses,
     checkWebGlobals,

@@ -1,5 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
-
 /**
  * Opens a WebSocket, and returns its JSON messages until it closes. Returns `undefined` if the handshake fails, for which
  * a browser gives no reason. If `signal` aborts, the promise or the stream fails.
@@ -9,7 +7,7 @@ import { base64Encode } from '@bufbuild/protobuf/wire'
 export function openSocket<T>(url: URL, token: string, signal: AbortSignal): Promise<ReadableStream<T> | undefined> {
   signal.throwIfAborted()
   // A browser cannot set headers on a WebSocket, so Kubernetes accepts the token as a second subprotocol.
-  const bearer = `base64url.bearer.authorization.k8s.io.${base64Encode(new TextEncoder().encode(token), 'url')}`
+  const bearer = `base64url.bearer.authorization.k8s.io.${new TextEncoder().encode(token).toBase64({ alphabet: 'base64url', omitPadding: true })}`
   const socket = new WebSocket(url.href.replace(/^http/, 'ws'), token === '' ? [] : ['freshread', bearer])
   return new Promise((resolve, reject) => {
     const listening = new AbortController()

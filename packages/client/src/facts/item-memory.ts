@@ -20,8 +20,7 @@ const sizes = new WeakMap<Items, number>()
 /** Estimates the memory of a listing's items. Returns 0 for any fact but the listing of a collection. */
 export function itemBytes({ name, state }: Fact): number {
   if (name || state.kind !== 'listing' || !state.items) return 0
-  if (!sizes.has(state.items)) sizes.set(state.items, estimateBytes(state.items))
-  return sizes.get(state.items)!
+  return sizes.getOrInsertComputed(state.items, estimateBytes)
 }
 
 function estimateBytes(items: Items): number {

@@ -47,8 +47,7 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
     const since = heldSince.get(request)
     heldSince.delete(request)
     if (since !== undefined) write(request, `held for ${Math.round(monotonicNow(session.options.clock) - since)} ms`)
-    if (!callNumbers.has(request)) callNumbers.set(request, ++calls)
-    log(`freshread #${callNumbers.get(request)} ${message}`)
+    log(`freshread #${callNumbers.getOrInsertComputed(request, () => ++calls)} ${message}`)
   }
   const onAttempt = ({ request, attempt, method, url, pin }: AttemptEvent): void =>
     write(request, `${method} ${redactUrl(url).href} (attempt ${attempt}, ${pin ? `pin ${pin}` : 'no pin'})`)

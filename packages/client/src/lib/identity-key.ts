@@ -33,6 +33,5 @@ function plainData(value: { toJSON?: unknown }): object | undefined {
 }
 
 function referenceKey(value: object): string {
-  if (!ids.has(value)) ids.set(value, ++counter.lastId)
-  return `#${ids.get(value)}`
+  return `#${ids.getOrInsertComputed(value, () => ++counter.lastId)}`
 }

@@ -12,6 +12,10 @@ export class LruMap<Value> {
     return value === undefined ? undefined : this.set(key, value)
   }
 
+  getOrInsertComputed(key: string, create: () => Value): Value {
+    return this.get(key) ?? this.set(key, create())
+  }
+
   values(): Iterable<Value> {
     return this.#entries.values()
   }

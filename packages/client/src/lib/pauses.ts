@@ -18,8 +18,7 @@ const detectors = /* @__PURE__ */ new WeakMap<Clock, PauseDetector>()
 export function pauseDetectorOf(clock: Clock): PauseDetector | undefined {
   if (!clock.monotonic) return undefined
   // A test's fake timers must neither stop nor count the detector's ticks.
-  if (!detectors.has(clock)) detectors.set(clock, new PauseDetector(clock === systemClock ? realClock : clock))
-  return detectors.get(clock)
+  return detectors.getOrInsertComputed(clock, () => new PauseDetector(clock === systemClock ? realClock : clock))
 }
 
 /** Detects process pauses, including a blocked event loop. Its single timer runs only while it has listeners. */

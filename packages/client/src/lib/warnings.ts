@@ -84,8 +84,8 @@ export function shareLoggedWarnings(session: WarningSession, original: WarningSe
  * @param scope the object, such as a session, within which repeats are detected
  */
 export function isNewWarning(scope: object, kind: string, key = ''): boolean {
-  const kinds = entryOf(seenKeys, scope, () => new Map<string, LruMap<true>>())
-  const keys = entryOf(kinds, kind, () => new LruMap<true>(MAX_KEYS_PER_KIND))
+  const kinds = seenKeys.getOrInsertComputed(scope, () => new Map<string, LruMap<true>>())
+  const keys = kinds.getOrInsertComputed(kind, () => new LruMap<true>(MAX_KEYS_PER_KIND))
   // Use `JSON.stringify` to force a copy of the shortened key. In V8, a substring keeps the whole original in memory.
   const short = JSON.stringify(logLine(key))
   return !keys.get(short) && keys.set(short, true)
@@ -102,10 +102,15 @@ function destinationOf(session: WarningSession, original: WarningSession): objec
 function allowanceOf(session: WarningSession, kind: string): Allowance {
   const original = originals.get(session) ?? session
   const { clock = systemClock } = original.options
-  const destinations = entryOf(allowances, clock, () => new WeakMap<object, Map<string, Allowance>>())
-  const kinds = entryOf(destinations, destinationOf(session, original), () => new Map<string, Allowance>())
+  const destinations = allowances.getOrInsertComputed(clock, () => new WeakMap<object, Map<string, Allowance>>())
+  const kinds = destinations.getOrInsertComputed(destinationOf(session, original), () => new Map<string, Allowance>())
   const now = monotonicNow(clock)
-  const allowance = entryOf(kinds, kind, () => ({ tokens: BURST, updatedAt: now, omitted: 0, isLimited: false }))
+  const allowance = kinds.getOrInsertComputed(kind, () => ({
+    tokens: BURST,
+    updatedAt: now,
+    omitted: 0,
+    isLimited: false,
+  }))
   allowance.tokens = Math.min(BURST, allowance.tokens + Math.max(0, now - allowance.updatedAt) / REFILL_MS)
   allowance.updatedAt = now
   // Once tokens accumulate again, the flood has ended. The next flood logs a new notice.
@@ -119,14 +124,4 @@ function framesOf(error: unknown): string {
     .split('\n', MAX_STACK_FRAMES + 1)
     .slice(1)
   return frames.map((frame) => `\n    ${logLine(frame.trim())}`).join('')
-}
-
-function entryOf<Key, Value>(
-  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
-  key: Key,
-  create: () => NoInfer<Value>,
-): Value {
-  const value = map.get(key) ?? create()
-  map.set(key, value)
-  return value
 }

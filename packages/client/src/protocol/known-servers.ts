@@ -17,8 +17,7 @@ const bySession = sharedState('knownServers', () => new WeakMap<object, LruMap<t
 export function rememberServer(session: object, baseURL: string, url: string = `${baseURL}/api/v1/pods`): void {
   const server = serverBehindProxy(baseURL, url)
   if (!server) return
-  const servers = bySession.get(session) ?? new LruMap<true>(MAX_SERVERS)
-  bySession.set(session, servers)
+  const servers = bySession.getOrInsertComputed(session, () => new LruMap<true>(MAX_SERVERS))
   servers.set(server, true)
 }
 

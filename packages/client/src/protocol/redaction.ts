@@ -190,7 +190,7 @@ function isEncodedValue(word: string): boolean {
 /** Returns `undefined` for invalid base64. Invalid UTF-8 becomes U+FFFD. */
 export function decodeBase64(text: string): string | undefined {
   try {
-    return new TextDecoder().decode(Uint8Array.from(atob(text), (character) => character.charCodeAt(0)))
+    return new TextDecoder().decode(Uint8Array.fromBase64(text))
   } catch {
     return undefined
   }

@@ -80,9 +80,7 @@ export class FieldSelector {
     const byField = new Map<string, Set<string>>()
     for (const requirement of this.requirements) {
       if (requirement.operator !== operator) continue
-      const values = byField.get(requirement.field)
-      if (values === undefined) byField.set(requirement.field, new Set([requirement.value]))
-      else values.add(requirement.value)
+      byField.getOrInsertComputed(requirement.field, () => new Set()).add(requirement.value)
     }
     return byField
   }

@@ -248,9 +248,7 @@ export class LabelSelector {
   #group(): ReadonlyMap<string, readonly LabelRequirement[]> {
     const byKey = new Map<string, LabelRequirement[]>()
     for (const requirement of this.requirements) {
-      const own = byKey.get(requirement.key)
-      if (own === undefined) byKey.set(requirement.key, [requirement])
-      else own.push(requirement)
+      byKey.getOrInsertComputed(requirement.key, () => []).push(requirement)
     }
     for (const [key, own] of byKey) {
       if (own.length > 1) byKey.set(key, LabelRequirement.joined(own))

@@ -46,11 +46,7 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
     const time = watcher.nextBookmarkTime(now, this.#frequency)
     if (time === undefined) return false
     const bucket = time === 'immediately' ? this.#start : Math.max(this.#start, this.#bucket(time))
-    let watchers = this.#buckets.get(bucket)
-    if (watchers === undefined) {
-      watchers = new Set()
-      this.#buckets.set(bucket, watchers)
-    }
+    const watchers = this.#buckets.getOrInsertComputed(bucket, () => new Set())
     watchers.add(watcher)
     this.#bucketOf.set(watcher, bucket)
     return true

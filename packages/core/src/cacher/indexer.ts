@@ -47,11 +47,7 @@ export class Indexer<T extends KubeObject = KubeObject> {
         if (bucket?.size === 0) index.delete(value)
       }
       for (const value of after) {
-        let bucket = index.get(value)
-        if (bucket === undefined) {
-          bucket = new Map()
-          index.set(value, bucket)
-        }
+        const bucket = index.getOrInsertComputed(value, () => new Map())
         bucket.set(element!.key, element!)
       }
     }

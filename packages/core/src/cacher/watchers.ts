@@ -56,16 +56,11 @@ export class IndexedWatchers<T extends KubeObject = KubeObject> {
 
   add(watcher: CacheWatcher<T>, placement: WatcherPlacement): void {
     const [index, key] = this.#place(placement)
-    let groups = index.get(key)
-    if (groups === undefined) {
-      groups = new Map()
-      index.set(key, groups)
-    }
-    let group = groups.get(placement.selection)
-    if (group === undefined) {
-      group = { filter: watcher.filter, watchers: new Set() }
-      groups.set(placement.selection, group)
-    }
+    const groups = index.getOrInsertComputed(key, () => new Map())
+    const group = groups.getOrInsertComputed(placement.selection, () => ({
+      filter: watcher.filter,
+      watchers: new Set(),
+    }))
     group.watchers.add(watcher)
     this.#placements.set(watcher, placement)
   }

@@ -105,12 +105,10 @@ export function requestMetrics(registry: MetricsRegistry): RequestMetrics {
     answered(labels, { dryRun, code, seconds }) {
       const { verb, group, version, resource, subresource, scope } = labels
       const key = `${verb} ${code} ${scope} ${resource} ${group} ${version} ${dryRun} ${subresource}`
-      let series = seriesByKey.get(key)
-      if (series === undefined) {
+      const series = seriesByKey.getOrInsertComputed(key, () => {
         const all = { ...labels, dry_run: dryRun }
-        series = { total: total.labels({ ...all, code: String(code) }), duration: duration.labels(all) }
-        seriesByKey.set(key, series)
-      }
+        return { total: total.labels({ ...all, code: String(code) }), duration: duration.labels(all) }
+      })
       series.total.inc()
       series.duration.observe(seconds)
     },

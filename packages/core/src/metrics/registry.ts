@@ -46,8 +46,7 @@ export class MetricsRegistry {
 
   /** Returns `make(registry)`. The result is cached, so later calls with the same function return the same value. */
   shared<M>(make: (registry: MetricsRegistry) => M): M {
-    if (!this.#shared.has(make)) this.#shared.set(make, make(this))
-    return this.#shared.get(make) as M
+    return this.#shared.getOrInsertComputed(make, () => make(this)) as M
   }
 
   /**
@@ -74,11 +73,7 @@ export class MetricsRegistry {
   }
 
   #register<M extends Metric<Series>>(name: string, make: () => M, type: new (...args: never[]) => M): M {
-    let metric = this.#metrics.get(name)
-    if (metric === undefined) {
-      metric = make()
-      this.#metrics.set(name, metric)
-    }
+    const metric = this.#metrics.getOrInsertComputed(name, make)
     if (!(metric instanceof type)) throw new TypeError(`metric ${name} is already registered as a ${metric.type}`)
     return metric
   }

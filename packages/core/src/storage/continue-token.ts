@@ -1,4 +1,3 @@
-import { base64Decode, base64Encode } from '@bufbuild/protobuf/wire'
 import { goQuote } from '../apimachinery/go-text.ts'
 
 /*
@@ -29,7 +28,9 @@ export function encodeContinue(key: string, keyPrefix: string, resourceVersion: 
     throw new Error('unable to encode next field: the key and key prefix do not match')
   }
   const start = goJSONString(key.slice(keyPrefix.length))
-  return base64Encode(encoder.encode(`{"v":"${version}","rv":${resourceVersion},"start":${start}}`), 'url')
+  return encoder
+    .encode(`{"v":"${version}","rv":${resourceVersion},"start":${start}}`)
+    .toBase64({ alphabet: 'base64url', omitPadding: true })
 }
 
 /** Encodes a string like Go's `json.Marshal`. */
@@ -174,7 +175,7 @@ function decodeBase64Url(text: string): Uint8Array {
   if (illegal >= 0) throw illegalBase64(illegal)
   const digits = text.replaceAll(/[\r\n]/g, '')
   if (digits.length % 4 === 1) throw illegalBase64(text.length - 1)
-  return base64Decode(digits)
+  return Uint8Array.fromBase64(digits, { alphabet: 'base64url' })
 }
 
 function illegalBase64(at: number): SyntaxError {

@@ -98,8 +98,7 @@ export class Delays {
       const byKey = new Map<string, Countdown>()
       this.#controllers.push({ resource: options.for.resource.name, byKey })
       const delayed = async <R>(key: string, reconcile: () => R): Promise<Awaited<R> | undefined> => {
-        const countdown = byKey.get(key) ?? this.begin(step, (): void => controller.enqueue(key))
-        byKey.set(key, countdown)
+        const countdown = byKey.getOrInsertComputed(key, () => this.begin(step, (): void => controller.enqueue(key)))
         if (!countdown.isOver) return undefined
         const result = await reconcile()
         // If the reconcile throws, the expired countdown stays in the map, so the retry is not delayed again. A delayed

@@ -1,4 +1,3 @@
-import { base64Decode } from '@bufbuild/protobuf/wire'
 import type { BodyStream, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { offeredProtocols, offeredToken } from '../apiserver/wire/subprotocols.ts'
 import type { RequestHandler } from './fetch.ts'
@@ -88,7 +87,7 @@ export function withProtocolToken(headers: RequestHeaders): RequestHeaders {
 
 function decodeToken(base64url: string): string {
   try {
-    return new TextDecoder().decode(base64Decode(base64url))
+    return new TextDecoder().decode(Uint8Array.fromBase64(base64url, { alphabet: 'base64url' }))
   } catch {
     // Pass an undecodable token on unchanged, so that authentication treats it like any other unknown token.
     return base64url

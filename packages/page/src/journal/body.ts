@@ -1,5 +1,3 @@
-import { base64Decode } from '@bufbuild/protobuf/wire'
-
 /** A request or response body, as the control API returns it. */
 export interface RecordedBody {
   readonly base64: string
@@ -9,12 +7,12 @@ export interface RecordedBody {
 
 /** The number of bytes that the server has kept. */
 export function keptBytes({ base64 }: RecordedBody): number {
-  return base64Decode(base64).length
+  return Uint8Array.fromBase64(base64).length
 }
 
 /** Formats a body for display: decompresses gzip, indents JSON, and replaces unprintable protobuf bytes with dots. */
 export async function readable(body: RecordedBody, headers: Readonly<Record<string, unknown>>): Promise<string> {
-  const packed = base64Decode(body.base64)
+  const packed = Uint8Array.fromBase64(body.base64)
   const bytes = headers['content-encoding'] === 'gzip' ? await gunzip(packed) : packed
   const text = new TextDecoder().decode(bytes)
   if (String(headers['content-type']).includes('protobuf')) return text.replaceAll(/[^\x20-\x7E\n]+/g, '·')

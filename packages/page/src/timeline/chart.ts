@@ -130,12 +130,9 @@ export class TimelineChart {
   }
 
   #colour(name: string): string {
-    let colour = this.#colours.get(name)
-    if (colour === undefined) {
-      colour = getComputedStyle(this.#host).getPropertyValue(`--${name}`).trim()
-      this.#colours.set(name, colour)
-    }
-    return colour
+    return this.#colours.getOrInsertComputed(name, () =>
+      getComputedStyle(this.#host).getPropertyValue(`--${name}`).trim(),
+    )
   }
 
   /** The y-axis range: from the lowest to the highest resourceVersion, padded for the reads' marks. */

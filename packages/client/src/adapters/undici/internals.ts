@@ -119,9 +119,7 @@ export function dispatcherStorage(request: Request): DispatcherStorage {
     const sample = Reflect.construct(request.constructor, [request.url, { dispatcher }]) as Request
     return privateDispatcher(sample) === dispatcher ? 'private' : 'unreadable'
   }
-  const storage = storageByClass.get(request.constructor) ?? check()
-  storageByClass.set(request.constructor, storage)
-  return storage
+  return storageByClass.getOrInsertComputed(request.constructor, check)
 }
 
 interface Inspector {

@@ -52,8 +52,7 @@ function byCollection(manifests: readonly ResolvedManifest[]): Iterable<Resolved
   const groups = new Map<string, ResolvedManifest[]>()
   for (const manifest of manifests) {
     const key = `${groupKindOf(manifest.object)} ${manifest.object.metadata!.namespace}`
-    if (!groups.has(key)) groups.set(key, [])
-    groups.get(key)!.push(manifest)
+    groups.getOrInsertComputed(key, () => []).push(manifest)
   }
   return groups.values()
 }

@@ -79,8 +79,7 @@ function convert(root: unknown, rootField: Field, onConflict: OnConflict | undef
   const visit = (value: unknown, field: Field): unknown => {
     if (field === MICRO_TIME) return isValidDate(value) ? microTime(new Date(value)) : value
     if (typeof field !== 'object' || !isPlainData(value)) return value
-    const known = copies.get(field) ?? new Map<object, Container>()
-    copies.set(field, known)
+    const known = copies.getOrInsertComputed(field, () => new Map<object, Container>())
     if (!known.has(value)) {
       const copy = shallowCopy(value as Container)
       known.set(value, copy)

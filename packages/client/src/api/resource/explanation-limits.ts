@@ -12,8 +12,7 @@ const startTimes = new WeakMap<object, number>()
 /** Returns the time left for requests that explain `error`. All such requests for one error share a time limit. */
 export function explanationMs(client: KubeSender, error: object): number {
   const now = monotonicNow(client.session.options.clock)
-  if (!startTimes.has(error)) startTimes.set(error, now)
-  return Math.max(0, startTimes.get(error)! + MAX_EXPLANATION_MS - now)
+  return Math.max(0, startTimes.getOrInsert(error, now) + MAX_EXPLANATION_MS - now)
 }
 
 /**

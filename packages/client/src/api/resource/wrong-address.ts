@@ -28,8 +28,8 @@ const scopeSeekers = new WeakMap<object, Set<{ readonly path: string }>>()
  */
 export function seekScope<R>(client: KubeSender, path: string, write: Promise<R>): Promise<R> {
   const seeker = { path }
-  const seekers = scopeSeekers.get(client) ?? new Set()
-  scopeSeekers.set(client, seekers.add(seeker))
+  const seekers = scopeSeekers.getOrInsertComputed(client, () => new Set())
+  seekers.add(seeker)
   const forget = (): void => void seekers.delete(seeker)
   // Return the chained promise, because V8 loses the async stack trace at a promise that has two handlers.
   return write.finally(forget)

@@ -9,8 +9,7 @@ const streamsByOrigin = new Map<string, { open: Set<object>; checked: boolean }>
 
 /** Counts a stream until the returned function is called. Warns when a browser is about to run out of connections. */
 export function trackStream(origin: string, session: WarningSession): () => void {
-  const streams = streamsByOrigin.get(origin) ?? { open: new Set(), checked: false }
-  streamsByOrigin.set(origin, streams)
+  const streams = streamsByOrigin.getOrInsertComputed(origin, () => ({ open: new Set(), checked: false }))
   const release = (): void => {
     if (streams.open.delete(release) && streams.open.size === 0) streamsByOrigin.delete(origin)
   }

@@ -120,9 +120,7 @@ export class Departures<T extends KubeObject> {
     // Skip a list whose items were not kept, because the read must then query the server anyway.
     if (!state.items) return []
     if (scope.name) return this.#missingFrom(scope, state, tracker)
-    const missing = group.missingFrom.get(state) ?? this.#missingFrom(fact, state, tracker)
-    group.missingFrom.set(state, missing)
-    return missing
+    return group.missingFrom.getOrInsertComputed(state, () => this.#missingFrom(fact, state, tracker))
   }
 
   /** Finds the objects in `within` that used to match a list's selectors, but are missing from that list. */

@@ -106,7 +106,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   departure(cause: string, subject: Subject, version: string, details: Omit<Departure, 'fact'>): Departure {
     const { departures } = this.group
     const key = `${this.address.cluster} ${keyOf(subject)} ${cause}`
-    const fact = departures.get(key) ?? departures.set(key, createFact(subject, { ...CHANGED, version }))
+    const fact = departures.getOrInsertComputed(key, () => createFact(subject, { ...CHANGED, version }))
     // Assign the id now, so that later copies of the fact have the same one.
     idOf(fact)
     return { ...details, fact }

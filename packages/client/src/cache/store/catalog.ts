@@ -83,8 +83,7 @@ function reindex<T extends KubeObject>(
     if (objects?.isEmpty) index.delete(oldValue)
   }
   if (value === undefined) return
-  if (!index.has(value)) index.set(value, new SortedMap())
-  index.get(value)!.set(key, after!)
+  index.getOrInsertComputed(value, () => new SortedMap()).set(key, after!)
 }
 
 function sizeOf(ranges: readonly Range<unknown>[]): number {

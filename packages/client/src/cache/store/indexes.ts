@@ -126,6 +126,6 @@ function callIndex<T extends KubeObject>({ valuesOf }: Index<T>, object: T): rea
 /** Adds an object to an index. Returns false if the index function failed for that object. */
 function insert<T extends KubeObject>({ keysByValue, values }: Index<T>, key: string, object: T): boolean {
   const known = values.get(object)
-  for (const value of known ?? []) keysByValue.set(value, (keysByValue.get(value) ?? new Set<string>()).add(key))
+  for (const value of known ?? []) keysByValue.getOrInsertComputed(value, () => new Set<string>()).add(key)
   return known !== undefined
 }

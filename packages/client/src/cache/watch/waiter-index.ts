@@ -29,7 +29,7 @@ export class WaiterIndex<Waiter> {
     const versionKey = version && `${String.fromCodePoint(version.length)}${version} ${this.#added++}`
     const entry = { waiter, version, objectKey, versionKey }
     this.#entries.set(waiter, entry)
-    if (objectKey) this.#byObject.set(objectKey, (this.#byObject.get(objectKey) ?? new Set()).add(waiter))
+    if (objectKey) this.#byObject.getOrInsertComputed(objectKey, () => new Set()).add(waiter)
     if (versionKey) this.#byVersion.set(versionKey, entry)
   }
 

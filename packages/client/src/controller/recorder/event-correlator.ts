@@ -36,7 +36,7 @@ export class EventCorrelator {
     const messageHash = digest(String(message))
     const isCombined = this.#isOneOfMany(details, messageHash)
     const key = JSON.stringify(isCombined ? [reason] : [reason, messageHash, fieldPath])
-    const series = this.#series.get(key) ?? this.#series.set(key, { firstTime: time, count: 0 })
+    const series = this.#series.getOrInsertComputed(key, () => ({ firstTime: time, count: 0 }))
     series.count++
     if (!this.#takeToken(time)) return undefined
     return { series, message: isCombined ? `(combined from similar events): ${message}` : message }

@@ -7,7 +7,6 @@
  * If they still do not fit, a write fails. A read omits them and marks the object with a label, which does not count
  * toward the limit. Writing the marked object back then fails instead of losing the values.
  */
-import { base64Decode, base64Encode } from '@bufbuild/protobuf/wire'
 import { parseJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { PACKED, SAVED_FIELDS, savedAnnotations, withAnnotations, withoutSavedFields } from '../webhooks/conversion.ts'
@@ -36,7 +35,7 @@ export async function packed(object: KubeObject, isStored: boolean): Promise<Kub
   const rest = withoutSavedFields(object)
   const json = new Blob([JSON.stringify(annotations)])
   const bytes = await new Response(json.stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer()
-  const gzip = base64Encode(new Uint8Array(bytes))
+  const gzip = new Uint8Array(bytes).toBase64()
   const result = withAnnotations(rest, { [PACKED]: JSON.stringify({ format: FORMAT, gzip }) })
   if (json.size <= MAX_UNPACKED_BYTES && annotationsFit(result)) return result
   if (!isStored) return withValue(rest, ['metadata', 'labels'], { ...rest.metadata?.labels, [INCOMPLETE]: 'true' })
@@ -74,7 +73,7 @@ export async function unpacked(
 async function decompress(text: string): Promise<Record<string, string>> {
   const { format, gzip } = parseJSON(text) as { format: unknown; gzip: string }
   if (format !== FORMAT) throw new Error('unknown format')
-  const bytes = base64Decode(gzip)
+  const bytes = Uint8Array.fromBase64(gzip)
   let size = 0
   const limit = new TransformStream<Uint8Array, Uint8Array>({
     transform(chunk, controller) {

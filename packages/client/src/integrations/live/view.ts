@@ -75,8 +75,7 @@ export function namespaceOf(owner: string, view: AnyView, options: LiveObjectOpt
 const indexes = new WeakMap<readonly KubeObject[], ReadonlyMap<string, KubeObject>>()
 
 export function findObject<T extends KubeObject>(items: readonly T[], namespace: string, name: string): T | undefined {
-  const index = indexes.get(items) ?? new Map(items.map((object) => [storeKey(object), object]))
-  indexes.set(items, index)
+  const index = indexes.getOrInsertComputed(items, () => new Map(items.map((object) => [storeKey(object), object])))
   return index.get(storeKey({ metadata: { namespace, name } })) as T | undefined
 }
 

@@ -34,8 +34,9 @@ export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider 
       // Inline kubeconfigs have no path, so only the refresh token distinguishes their users.
       const origin = user.isInline ? config['refresh-token'] : user.file
       const key = JSON.stringify([origin, user.name, oidcClientOf(user.value)])
-      const pending = refreshes.get(key) ?? refresh(user, config, warn).finally(() => refreshes.delete(key))
-      refreshes.set(key, pending)
+      const pending = refreshes.getOrInsertComputed(key, () =>
+        refresh(user, config, warn).finally(() => refreshes.delete(key)),
+      )
       config = await pending
     }
     login.config = config

@@ -122,10 +122,9 @@ export class HttpClient {
     const dropsCertificate =
       hasLeftOrigin || (omitCertificate && !this.#hasOwnSettings && hasCertificate(globalTlsOptions() ?? {}))
     const key = `${url.origin} ${useProxyVariables} ${dropsCertificate}`
-    const destination =
-      this.#destinations.get(key) ?? this.#createDestination(new URL(url.origin), useProxyVariables, dropsCertificate)
-    this.#destinations.set(key, destination)
-    return destination
+    return this.#destinations.getOrInsertComputed(key, () =>
+      this.#createDestination(new URL(url.origin), useProxyVariables, dropsCertificate),
+    )
   }
 
   #createDestination(origin: URL, useProxyVariables: boolean, dropsCertificate: boolean): Destination {

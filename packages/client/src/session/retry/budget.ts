@@ -70,6 +70,6 @@ export class RetryBudget {
   /** Returns the queue for retries after a `Retry-After`. Each resource has its own, so none can starve the others. */
   queueFor(cluster: string, resource: string, clock: Clock): ProbeQueue {
     const key = `${cluster} ${resource}`
-    return this.#queues.get(key) ?? this.#queues.set(key, new ProbeQueue(clock))
+    return this.#queues.getOrInsertComputed(key, () => new ProbeQueue(clock))
   }
 }

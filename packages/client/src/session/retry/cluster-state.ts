@@ -45,12 +45,12 @@ export class ClusterState {
    * except a transient failure proves that the group is up.
    */
   detectorOfGroup(group: string): OutageDetector {
-    return this.#groups.get(group) ?? this.#groups.set(group, new OutageDetector())
+    return this.#groups.getOrInsertComputed(group, () => new OutageDetector())
   }
 
   /** Each identity has its own limit, because the server may throttle one user and not the others. */
   writeLimitOf(identity: string, clock: Clock): WriteLimit {
-    return this.#writeLimits.get(identity) ?? this.#writeLimits.set(identity, new WriteLimit(clock))
+    return this.#writeLimits.getOrInsertComputed(identity, () => new WriteLimit(clock))
   }
 
   queueOn(clock: Clock): ProbeQueue {
@@ -100,7 +100,6 @@ const states = /* @__PURE__ */ sharedState('clusterStates', () => new WeakMap<Re
 
 /** Returns a cluster's state, which is shared by all calls that use the same retry budget. */
 export function clusterStateOf(budget: RetryBudget, cluster: string): ClusterState {
-  const clusters = states.get(budget) ?? new LruMap<ClusterState>(MAX_CLUSTERS)
-  states.set(budget, clusters)
-  return clusters.get(cluster) ?? clusters.set(cluster, new ClusterState())
+  const clusters = states.getOrInsertComputed(budget, () => new LruMap<ClusterState>(MAX_CLUSTERS))
+  return clusters.getOrInsertComputed(cluster, () => new ClusterState())
 }

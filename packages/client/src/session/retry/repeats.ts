@@ -61,8 +61,12 @@ function changeSubscriptions(action: 'subscribe' | 'unsubscribe'): void {
 export function watchForRedirects(method: string, url: string): () => boolean {
   const target = targetOf({ method: method.toUpperCase(), path: url })
   if (watched.size === 0) changeSubscriptions('subscribe')
-  const traffic = watched.get(target) ?? { watchers: 0, started: 0, numbers: new WeakMap(), redirected: 0 }
-  watched.set(target, traffic)
+  const traffic = watched.getOrInsertComputed(target, () => ({
+    watchers: 0,
+    started: 0,
+    numbers: new WeakMap(),
+    redirected: 0,
+  }))
   traffic.watchers++
   const since = traffic.started
   return () => {

@@ -39,9 +39,8 @@ export class WriteQueue {
 
   /** Inserts a write in call order. It cannot simply be appended, because a retried write arrives after later calls. */
   add(write: QueuedWrite): void {
-    const writes = this.#flows.get(write.flow) ?? []
+    const writes = this.#flows.getOrInsertComputed(write.flow, () => [])
     writes.splice(writes.findLastIndex(({ sequence }) => sequence < write.sequence) + 1, 0, write)
-    this.#flows.set(write.flow, writes)
   }
 
   remove(write: QueuedWrite): void {

@@ -19,8 +19,7 @@ export function joinRace(
   type: string,
   ended: AbortSignal,
 ): ReadonlySet<string> {
-  const racers = racersBySession.get(client.session) ?? new Set()
-  racersBySession.set(client.session, racers)
+  const racers = racersBySession.getOrInsertComputed(client.session, () => new Set())
   const racer: Racer = { key: [client.server, apiVersion, plural, namespace, name].join(' '), type, rivals: new Set() }
   for (const other of racers) {
     if (other.key !== racer.key) continue

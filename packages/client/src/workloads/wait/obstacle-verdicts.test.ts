@@ -11,9 +11,9 @@ const FAILED: Verdict = { text: '', isIncomplete: true }
 
 /** Records one verdict every ten seconds, from ten seconds after the last progress. */
 function stallAfter(verdicts: readonly Verdict[]): ObstacleVerdicts {
-  const verdicts = new ObstacleVerdicts(0)
-  for (const [index, verdict] of verdicts.entries()) verdicts.record({}, verdict, (index + 1) * 10_000)
-  return verdicts
+  const history = new ObstacleVerdicts(0)
+  for (const [index, verdict] of verdicts.entries()) history.record({}, verdict, (index + 1) * 10_000)
+  return history
 }
 
 it.each<[string, Verdict[], number]>([

@@ -136,12 +136,7 @@ export class Decoder {
 
   /** Resolves a scalar and caches the result, because aliases may refer to it many times. */
   #resolveOnce(node: YAMLNode): Resolved {
-    let scalar = this.#resolved.get(node)
-    if (scalar === undefined) {
-      scalar = resolveScalar(node.value, node.tag, node.implicit)
-      this.#resolved.set(node, scalar)
-    }
-    return scalar
+    return this.#resolved.getOrInsertComputed(node, () => resolveScalar(node.value, node.tag, node.implicit))
   }
 
   #open(node: YAMLNode, into: Frame['into'], merged: boolean, alias?: YAMLNode): void {

@@ -62,9 +62,7 @@ export class WatcherGroup implements Iterable<Watcher> {
     this.#all.add(watcher)
     const map = this.#mapOf(watcher)
     const { key } = watcher.options
-    const group = map.get(key)
-    if (group === undefined) map.set(key, new Set([watcher]))
-    else group.add(watcher)
+    map.getOrInsertComputed(key, () => new Set()).add(watcher)
   }
 
   delete(watcher: Watcher): void {

@@ -23,8 +23,8 @@ export class PolicyAuditAnnotations {
   annotate(policy: string, annotations: readonly PolicyAnnotation[]): void {
     for (const { key, value } of annotations) {
       const name = `${policy}/${key}`
-      const values = this.#annotations.get(name) ?? new Set()
-      this.#annotations.set(name, values.add(value.slice(0, MAX_VALUE)))
+      const values = this.#annotations.getOrInsertComputed(name, () => new Set())
+      values.add(value.slice(0, MAX_VALUE))
     }
   }
 

@@ -15,9 +15,7 @@ export class Reinvocation {
 
   /** Returns the reinvocation state of one plugin. */
   of(plugin: string): PluginReinvocation {
-    let invocations = this.#plugins.get(plugin)
-    if (invocations === undefined) this.#plugins.set(plugin, (invocations = new PluginReinvocation(this)))
-    return invocations
+    return this.#plugins.getOrInsertComputed(plugin, () => new PluginReinvocation(this))
   }
 }
 

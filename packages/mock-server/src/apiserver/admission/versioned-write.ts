@@ -46,8 +46,7 @@ export async function versioned({ scope, object, current }: Attributes, resource
 export function versionsOf(attributes: Attributes): (resource: Resource) => Promise<VersionedWrite> {
   const known = new Map<Resource, Promise<VersionedWrite>>()
   return (resource) => {
-    if (!known.has(resource)) known.set(resource, versioned(attributes, resource))
-    return known.get(resource)!
+    return known.getOrInsertComputed(resource, () => versioned(attributes, resource))
   }
 }
 

@@ -34,9 +34,7 @@ const printedValues = new WeakMap<object, core.PrintedValue>()
 /** Formats an object or a list for an error message, with sorted keys, as Go prints maps. */
 function shown(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || value instanceof core.PrintedValue) return value
-  let text = printedValues.get(value)
-  if (text === undefined) printedValues.set(value, (text = new core.PrintedValue(goMapJSON(value))))
-  return text
+  return printedValues.getOrInsertComputed(value, () => new core.PrintedValue(goMapJSON(value)))
 }
 
 export function required(path: FieldPath, detail = ''): FieldError {

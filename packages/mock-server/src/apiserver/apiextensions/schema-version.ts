@@ -47,13 +47,8 @@ const known = new WeakMap<object, ReadonlyMap<string, SchemaVersion>>()
 /** The versions of a CRD by name, cached for each spec. */
 export function schemaVersions(crd: CustomResourceDefinition): ReadonlyMap<string, SchemaVersion> {
   const spec = crd.spec ?? {}
-  let versions = known.get(spec)
-  if (versions === undefined) {
+  return known.getOrInsertComputed(spec, () => {
     const preserve = spec.preserveUnknownFields === true
-    versions = new Map(
-      (spec.versions ?? []).map((version) => [version.name ?? '', new SchemaVersion(version, preserve)]),
-    )
-    known.set(spec, versions)
-  }
-  return versions
+    return new Map((spec.versions ?? []).map((version) => [version.name ?? '', new SchemaVersion(version, preserve)]))
+  })
 }

@@ -1,5 +1,4 @@
 // Discovery needs the hash synchronously, but Web Crypto is asynchronous, so use a JavaScript implementation of SHA-256.
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import { sha256 } from '@noble/hashes/sha2.js'
 
 /**
@@ -7,5 +6,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
  * (`pkg/endpoints/discovery: StorageVersionHash`).
  */
 export function storageVersionHash(group: string, version: string, kind: string): string {
-  return base64Encode(sha256(new TextEncoder().encode(`${group}/${version}/${kind}`)).subarray(0, 8))
+  return sha256(new TextEncoder().encode(`${group}/${version}/${kind}`))
+    .subarray(0, 8)
+    .toBase64()
 }

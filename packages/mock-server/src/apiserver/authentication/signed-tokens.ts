@@ -1,7 +1,5 @@
 import type * as Crypto from 'node:crypto'
 import type { KeyObject } from 'node:crypto'
-import { base64Decode, base64Encode } from '@bufbuild/protobuf/wire'
-
 /*
  * Signs and verifies JSON Web Tokens (`pkg/serviceaccount: jwt.go`). This module uses only synchronous cryptography, so
  * that token requests complete under a fake clock. Browsers have no synchronous crypto API, so tokens are unsigned
@@ -140,13 +138,13 @@ function partOf(token: string, index: 0 | 1): unknown {
 }
 
 function toBase64url(value: object): string {
-  return base64Encode(encoder.encode(JSON.stringify(value)), 'url')
+  return encoder.encode(JSON.stringify(value)).toBase64({ alphabet: 'base64url', omitPadding: true })
 }
 
 function bytesOf(text: string): Uint8Array | undefined {
   if (!/^[\w-]*$/.test(text)) return undefined
   try {
-    return base64Decode(text)
+    return Uint8Array.fromBase64(text, { alphabet: 'base64url' })
   } catch {
     return undefined
   }

@@ -102,9 +102,7 @@ class ComposedVariables extends CelMap {
     if (typeof name !== 'string') return undefined
     const variable = this.#variables.get(name)
     if (variable === undefined) return undefined
-    let result = this.#results.get(name)
-    if (result === undefined) this.#results.set(name, (result = this.#evaluate(name, variable)))
-    return result
+    return this.#results.getOrInsertComputed(name, () => this.#evaluate(name, variable))
   }
 
   override keys(): Iterable<Value> {

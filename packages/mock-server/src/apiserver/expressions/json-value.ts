@@ -1,4 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import { int64, isInteger, setOwn } from '@freshread/core/apiserver'
 import { formatTimestamp } from '../../lib/cel/text.ts'
 import { CelList, CelMap, Duration, Optional, Timestamp, typeName, Uint, type Value } from '../../lib/cel/values.ts'
@@ -23,7 +22,7 @@ export function jsonOf(value: Value): unknown {
   if (value === null || ['string', 'number', 'boolean'].includes(typeof value)) return value
   if (value instanceof CelList) return [...value].map(jsonOf)
   if (value instanceof CelMap) return fieldsOf(value)
-  if (ArrayBuffer.isView(value)) return base64Encode(value as Uint8Array)
+  if (ArrayBuffer.isView(value)) return (value as Uint8Array).toBase64()
   if (value instanceof Timestamp) return formatTimestamp(value)
   if (value instanceof Duration) return `${Number(value.nanos) / 1e9}s`
   if (value instanceof Optional) return value.value === undefined ? null : jsonOf(value.value)
@@ -73,9 +72,7 @@ class UntypedMap extends CelMap {
 
   override find(key: Value): Value | undefined {
     if (typeof key !== 'string' || !Object.hasOwn(this.json, key)) return undefined
-    let value = this.#values.get(key)
-    if (value === undefined) this.#values.set(key, (value = untypedValue(this.json[key])))
-    return value
+    return this.#values.getOrInsertComputed(key, () => untypedValue(this.json[key]))
   }
 
   override keys(): Iterable<Value> {

@@ -11,8 +11,7 @@ import { type Converted, ConversionNeeded } from '../storage/conversion-needed.t
 const conversions = new WeakMap<KubeRequest, Map<string, Converted>>()
 
 function converted({ request }: RequestScope, object: KubeObject, apiVersion: string): KubeObject {
-  const known = conversions.get(request) ?? new Map<string, Converted>()
-  conversions.set(request, known)
+  const known = conversions.getOrInsertComputed(request, () => new Map<string, Converted>())
   const key = `${apiVersion} ${stringifyJSON(object)}`
   const answer = known.get(key)
   if (answer === undefined) throw new ConversionNeeded(object, apiVersion, (given) => known.set(key, given))

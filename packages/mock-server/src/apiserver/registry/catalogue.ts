@@ -75,8 +75,7 @@ function resourcesOf(
       version: entry.version ?? version,
       verbs: entry.verbs,
     }
-    let of = subresources.get(parent)
-    if (of === undefined) subresources.set(parent, (of = new Map()))
+    const of = subresources.getOrInsertComputed(parent, () => new Map())
     of.set(name, info)
   }
   return entries

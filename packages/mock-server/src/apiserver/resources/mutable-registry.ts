@@ -110,10 +110,8 @@ export class MutableRegistry implements ResourceRegistry {
   }
 
   #put(resource: Resource, builtIn: boolean): void {
-    let group = this.#groups.get(resource.group)
-    if (group === undefined) this.#groups.set(resource.group, (group = { builtIn, versions: new Map() }))
-    let version = group.versions.get(resource.version)
-    if (version === undefined) group.versions.set(resource.version, (version = { resources: new Map() }))
+    const group = this.#groups.getOrInsertComputed(resource.group, () => ({ builtIn, versions: new Map() }))
+    const version = group.versions.getOrInsertComputed(resource.version, () => ({ resources: new Map() }))
     version.resources.set(resource.resource, resource)
   }
 

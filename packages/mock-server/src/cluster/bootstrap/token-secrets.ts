@@ -1,4 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import { keyOf, type Secret } from '../framework/objects.ts'
@@ -10,7 +9,7 @@ const ACCOUNT_UID = 'kubernetes.io/service-account.uid'
 const EXPIRATION_SECONDS = 2 ** 32
 
 const isTokenSecret = ({ type }: Secret): boolean => type === 'kubernetes.io/service-account-token'
-const encode = (text: string): string => base64Encode(new TextEncoder().encode(text))
+const encode = (text: string): string => new TextEncoder().encode(text).toBase64()
 
 /**
  * Adds the token, namespace and CA certificate to ServiceAccount token Secrets. Deletes such a Secret if its

@@ -162,12 +162,10 @@ export class Kubelet {
   }
 
   #nodeState(host: string): NodeState {
-    const state = this.#nodes.get(host) ?? {
+    return this.#nodes.getOrInsertComputed(host, () => ({
       events: this.#context.recorder({ component: 'kubelet', host }),
       pulledImages: new Set(),
       disk: new Volume(),
-    }
-    this.#nodes.set(host, state)
-    return state
+    }))
   }
 }

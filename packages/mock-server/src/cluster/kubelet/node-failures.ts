@@ -16,8 +16,7 @@ export function watchNodeFailures(context: ClusterContext): NodeRuntime['nextFai
     })
     .on('delete', ({ metadata }) => failures.delete(metadata.name))
   return (name) => {
-    const failure = failures.get(name) ?? new AbortController()
-    failures.set(name, failure)
+    const failure = failures.getOrInsertComputed(name, () => new AbortController())
     return failure.signal
   }
 }

@@ -133,8 +133,7 @@ export class PodVolumes {
     const { references, persistentVolumes } = this.#sandbox
     const { volumeName } = references.get('persistentvolumeclaims', { name })!.spec
     if (!volumeName) throw new Error('PVC is not bound')
-    if (!persistentVolumes.has(volumeName)) persistentVolumes.set(volumeName, new Volume())
-    return persistentVolumes.get(volumeName)!
+    return persistentVolumes.getOrInsertComputed(volumeName, () => new Volume())
   }
 
   #project(volume: string, { configMap, secret, downwardAPI, serviceAccountToken }: Projection): ProjectedFile[] {

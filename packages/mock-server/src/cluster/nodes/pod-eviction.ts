@@ -30,8 +30,7 @@ export function podEvictionController(context: ClusterContext): void {
     const allowedMs = node ? toleratedMs(pod, node) : MISSING_NODE_GRACE_MS
     if (allowedMs === Infinity) return void countdowns.delete(key)
     const now = context.clock.now()
-    if (!countdowns.has(key)) countdowns.set(key, now)
-    const remainingMs = countdowns.get(key)! + allowedMs - now
+    const remainingMs = countdowns.getOrInsert(key, now) + allowedMs - now
     if (remainingMs > 0) return { requeueAfterMs: remainingMs }
     return node ? evict(context, pod) : collectOrphan(context, pod)
   }

@@ -59,6 +59,5 @@ export function resourceFilter(pod: Pod, placements: Placements): Filter {
 const parsedAllocatable = new WeakMap<Node, Amounts>()
 
 function allocatableOf(node: Node): Amounts {
-  if (!parsedAllocatable.has(node)) parsedAllocatable.set(node, parseAmounts(node.status.allocatable))
-  return parsedAllocatable.get(node)!
+  return parsedAllocatable.getOrInsertComputed(node, () => parseAmounts(node.status.allocatable))
 }

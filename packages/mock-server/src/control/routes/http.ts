@@ -1,4 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import { messageOf, stringifyJSON } from '@freshread/core/apiserver'
 import { KVError, type Clock, type KubeObject } from '@freshread/core'
 import type { AuditLog } from '../../apiserver/audit/audit-log.ts'
@@ -62,8 +61,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
       if (path.startsWith(CONTROL_PREFIX + REPLICA)) return text(404, 'replica routes cannot be nested')
       const { replica } = server
       if (!path.startsWith(CONTROL_PREFIX)) return replica.handle({ ...request, path })
-      if (!replicas.has(replica)) replicas.set(replica, controlOverHttp(replica))
-      return replicas.get(replica)!({ ...request, path })
+      return replicas.getOrInsertComputed(replica, () => controlOverHttp(replica))({ ...request, path })
     }
     const rejection = needsAdmin(server.access, name, request)
       ? await rejectUnlessAdmin(server.access, request)
@@ -280,7 +278,7 @@ function exchangeOf(journal: Journal, id: number): object {
     )
   const encode = <T extends { readonly body?: KeptBody }>({ body, ...rest }: T): object => ({
     ...rest,
-    ...(body && { body: { base64: base64Encode(body.bytes), size: body.size } }),
+    ...(body && { body: { base64: body.bytes.toBase64(), size: body.size } }),
   })
   return { request: encode(kept.request), response: encode(kept.response) }
 }

@@ -40,12 +40,9 @@ export class RequestLabels {
   of(request: KubeRequest): RequestLabel {
     const { method, path, query } = request
     const key = `${method} ${path}?${query}`
-    let known = this.#labels.get(key)
-    if (known === undefined) {
+    return this.#labels.getOrInsertComputed(key, () => {
       const info = newRequestInfo(method, path, parseQuery(query))
-      known = { info, label: describeRequest(request, info) }
-      this.#labels.set(key, known)
-    }
-    return known
+      return { info, label: describeRequest(request, info) }
+    })
   }
 }

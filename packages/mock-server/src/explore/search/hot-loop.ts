@@ -104,8 +104,7 @@ export class HotLoopDetector {
       return undefined
     }
     this.#hasChanges = true
-    const target = this.#targets.get(key) ?? { changes: 0, traceLength: 0 }
-    this.#targets.set(key, target)
+    const target = this.#targets.getOrInsertComputed(key, () => ({ changes: 0, traceLength: 0 }))
     if (++target.changes <= SHOWN_ROUNDS) target.traceLength = this.#trace.lines.length
     // Advance the clock once per iteration of the loop, however many objects the loop writes. A new iteration begins
     // when an object's change count exceeds the highest count so far.

@@ -96,8 +96,7 @@ export class Search {
     const known = new Map<State, number[]>()
     const from = ({ next }: Point, left: number): number => {
       if (next === undefined || left === 0) return 0
-      const counts = known.get(next) ?? []
-      known.set(next, counts)
+      const counts = known.getOrInsertComputed(next, () => [])
       const played = next.offers.filter((offer) => offer.played)
       return (counts[left] ??= played.reduce(
         (sum, offer) => sum + 1 + from(offer, left - 1),

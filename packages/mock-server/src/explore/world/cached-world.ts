@@ -295,12 +295,16 @@ export class CachedWorld implements ObservableStage {
     const { revision, frozen, behind, isAnyFrozen, openWatches } = this.#world
     const state = this.#world.state()
     const key = new Hash().count(written, revision, Number(behind)).add(state).value
-    let current = this.#states.get(key)
-    if (current === undefined) {
-      current = { written, revision, frozen, behind, isAnyFrozen, openWatches, state, next: new Map() }
-      this.#states.set(key, current)
-    }
-    return current
+    return this.#states.getOrInsertComputed(key, () => ({
+      written,
+      revision,
+      frozen,
+      behind,
+      isAnyFrozen,
+      openWatches,
+      state,
+      next: new Map(),
+    }))
   }
 
   get #seen(): Omit<ClusterState, 'written' | 'next' | 'state'> {

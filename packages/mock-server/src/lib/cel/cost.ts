@@ -89,9 +89,7 @@ class Coster implements SizeSource {
   }
 
   #push(name: string, variable: LocalVariable): void {
-    const stack = this.#locals.get(name)
-    if (stack === undefined) this.#locals.set(name, [variable])
-    else stack.push(variable)
+    this.#locals.getOrInsertComputed(name, () => []).push(variable)
   }
 
   #pop(name: string): void {

@@ -150,9 +150,7 @@ function matchesOf(a: readonly string[], b: readonly string[]): Match[] {
 function indexLines(lines: readonly string[]): ReadonlyMap<string, readonly number[]> {
   const places = new Map<string, number[]>()
   lines.forEach((line, i) => {
-    const known = places.get(line)
-    if (known === undefined) places.set(line, [i])
-    else known.push(i)
+    places.getOrInsertComputed(line, () => []).push(i)
   })
   if (lines.length < AUTOJUNK_MIN_LINES) return places
   const maxOccurrences = Math.floor(lines.length / 100) + 1

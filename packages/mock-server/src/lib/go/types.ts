@@ -67,12 +67,7 @@ function displayName(id: string): string {
 }
 
 function resolve(text: string): GoType {
-  let type = cache.get(text)
-  if (type === undefined) {
-    type = parse(text)
-    cache.set(text, type)
-  }
-  return type
+  return cache.getOrInsertComputed(text, () => parse(text))
 }
 
 function parse(text: string): GoType {

@@ -132,9 +132,7 @@ export function queryValues(url: GoUrl): ReadonlyMap<string, readonly string[]> 
       const decode = (part: string): string => decodeURIComponent(part.replaceAll('+', ' '))
       const name = decode(equals < 0 ? pair : pair.slice(0, equals))
       const value = equals < 0 ? '' : decode(pair.slice(equals + 1))
-      const list = values.get(name)
-      if (list === undefined) values.set(name, [value])
-      else list.push(value)
+      values.getOrInsertComputed(name, () => []).push(value)
     } catch {
       continue
     }

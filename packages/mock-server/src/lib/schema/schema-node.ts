@@ -56,12 +56,7 @@ const nodes = new WeakMap<RawSchema, SchemaNode>()
  * raw schema.
  */
 export function resolveSchema(raw: RawSchema, components: Readonly<Record<string, RawSchema>> = {}): SchemaNode {
-  let node = nodes.get(raw)
-  if (node === undefined) {
-    node = new Node(raw, components)
-    nodes.set(raw, node)
-  }
-  return node
+  return nodes.getOrInsertComputed(raw, () => new Node(raw, components))
 }
 
 class Node implements SchemaNode {

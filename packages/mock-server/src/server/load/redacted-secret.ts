@@ -2,7 +2,6 @@
  * People redact Secrets before they commit a dump, which often makes them invalid. A Secret is repaired only if it
  * lacks a required key or has failed to load. Only the values that the API server rejects are replaced.
  */
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { KubeObject } from '@freshread/core'
 import { validateSecretType } from '../../apiserver/registry/core/secret.ts'
 import { mapAt } from '../../apiserver/resources/fields.ts'
@@ -110,7 +109,7 @@ function wasStored({ metadata }: KubeObject): boolean {
 
 /** Returns the keys that the Secret's type requires, but that are missing or invalid in `texts` (the decoded values). */
 function rejectedKeys(secret: KubeObject, texts: readonly (readonly [string, string | undefined])[]): string[] {
-  const data = Object.fromEntries(texts.map(([key, text]) => [key, base64Encode(new TextEncoder().encode(text))]))
+  const data = Object.fromEntries(texts.map(([key, text]) => [key, new TextEncoder().encode(text).toBase64()]))
   return validateSecretType(secret, data).flatMap(({ field }) => /^data\[(.+)\]$/.exec(field)?.[1] ?? [])
 }
 

@@ -130,9 +130,7 @@ export class HeaderSource {
     // A provider may serve several users, so only requests with the same token share a refresh.
     if (!rejected['authorization']) return start()
     const key = JSON.stringify(rejected)
-    const refresh = this.#refreshes.get(key) ?? start().finally(() => this.#refreshes.delete(key))
-    this.#refreshes.set(key, refresh)
-    return refresh
+    return this.#refreshes.getOrInsertComputed(key, () => start().finally(() => this.#refreshes.delete(key)))
   }
 }
 

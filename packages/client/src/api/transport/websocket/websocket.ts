@@ -1,4 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import { ownError } from '../../../lib/caller-stack.ts'
 import { findTcpSocket } from '../../../adapters/undici/internals.ts'
 import type { Clock } from '../../../lib/clock.ts'
@@ -60,7 +59,7 @@ export const globalWebSocket: WebSocketFactory = (url, protocols, headers) => {
 }
 
 function bearerProtocol(token: string): string {
-  return `base64url.bearer.authorization.k8s.io.${base64Encode(new TextEncoder().encode(token), 'url')}`
+  return `base64url.bearer.authorization.k8s.io.${new TextEncoder().encode(token).toBase64({ alphabet: 'base64url', omitPadding: true })}`
 }
 
 /** The connection failed before it opened. */

@@ -162,10 +162,8 @@ export function createLocator(schema: Node): Locate {
   const indexOf = (list: unknown[], path: Path, step: SavedPath[number]): Part['at'] | undefined => {
     // The cache key includes the field name. Two fields may share one array, yet identify its items by different keys.
     const field = fieldName(path)
-    if (!indexes.has(field)) indexes.set(field, new WeakMap())
-    const byList = indexes.get(field)!
-    if (!byList.has(list)) byList.set(list, partsOf(list, schemaAt(schema, path)))
-    return byList.get(list)?.get(stringifyJSON(step))?.at
+    const byList = indexes.getOrInsertComputed(field, () => new WeakMap())
+    return byList.getOrInsertComputed(list, () => partsOf(list, schemaAt(schema, path)))?.get(stringifyJSON(step))?.at
   }
   return (object, steps, mayCreate = false) => {
     let path: Path = []

@@ -15,9 +15,8 @@ export class QueuePlace<Write> {
     this.write = write
     this.#queues = queues
     this.#key = key
-    const queue = queues.get(key) ?? new Fifo()
+    const queue = queues.getOrInsertComputed(key, () => new Fifo())
     queue.add(this)
-    queues.set(key, queue)
   }
 
   get first(): QueuePlace<Write> | undefined {

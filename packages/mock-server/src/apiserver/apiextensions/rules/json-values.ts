@@ -1,4 +1,3 @@
-import { base64Decode } from '@bufbuild/protobuf/wire'
 import { deepEqual, isInteger } from '@freshread/core/apiserver'
 import { isDate, isDateTime, parseLooseDuration } from '../../../lib/validation/formats.ts'
 import { goTypeName } from '../../../lib/go/text.ts'
@@ -84,7 +83,7 @@ function stringValue(text: string, format: string | undefined): Value {
     }
     case 'byte':
       try {
-        return base64Decode(text)
+        return Uint8Array.fromBase64(text.replaceAll('-', '+').replaceAll('_', '/'))
       } catch {
         return new CelError(`Invalid byte formatted string ${text}: illegal base64 data`)
       }

@@ -71,8 +71,6 @@ export class OpenApi {
       this.#generation = generation
       this.#documents = new Map()
     }
-    let document = this.#documents.get(name)
-    if (document === undefined) this.#documents.set(name, (document = load().then(make)))
-    return document
+    return this.#documents.getOrInsertComputed(name, () => load().then(make))
   }
 }

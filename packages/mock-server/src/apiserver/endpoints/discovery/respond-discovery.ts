@@ -246,8 +246,7 @@ const aggregatedDocuments = new WeakMap<ResourceRegistry, Map<boolean, Aggregate
  * changes.
  */
 function aggregated(registry: ResourceRegistry, core: boolean): Aggregated {
-  let documents = aggregatedDocuments.get(registry)
-  if (!documents) aggregatedDocuments.set(registry, (documents = new Map()))
+  const documents = aggregatedDocuments.getOrInsertComputed(registry, () => new Map())
   const known = documents.get(core)
   const generation = registry.generation()
   if (known?.generation === generation) return known

@@ -1,4 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import { concatBytes } from '../../../lib/concat-bytes.ts'
 import { decodeBase64 } from '../../../lib/go/base64.ts'
 import type { KubeResponse } from '../../wire/message.ts'
@@ -66,6 +65,6 @@ const binaryFraming: Framing = {
 }
 
 const base64Framing: Framing = {
-  encode: (channel, data) => encoder.encode(String.fromCharCode(DIGIT_ZERO + channel) + base64Encode(data)),
+  encode: (channel, data) => encoder.encode(String.fromCharCode(DIGIT_ZERO + channel) + data.toBase64()),
   decode: (message) => [message[0]! - DIGIT_ZERO, decodeBase64(decoder.decode(message.subarray(1)))],
 }

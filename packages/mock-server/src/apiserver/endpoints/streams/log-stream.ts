@@ -1,5 +1,4 @@
 import { anySignal } from '@freshread/core/apiserver'
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { ContainerRef, LogOptions, NodeRuntime } from '../../node-runtime.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import type { KubeResponse } from '../../wire/message.ts'
@@ -34,8 +33,7 @@ export async function logStream(
   }
   const run = async ({ write }: Output): Promise<void> => {
     if (protocol !== undefined) await write(new Uint8Array(0))
-    for await (const chunk of chunks)
-      await write(isBase64(protocol ?? '') ? encoder.encode(base64Encode(chunk)) : chunk)
+    for await (const chunk of chunks) await write(isBase64(protocol ?? '') ? encoder.encode(chunk.toBase64()) : chunk)
   }
   if (protocol !== undefined) return upgrade(protocol, { run, receive: () => undefined }, over)
   return {

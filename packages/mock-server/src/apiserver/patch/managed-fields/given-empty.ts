@@ -20,8 +20,7 @@ export function withGivenEmpty(object: unknown, empty: readonly string[], atom: 
   for (const path of empty) {
     let at = steps
     for (const step of path.split(/[.[\]]+/)) {
-      if (!at.has(step)) at.set(step, new Map())
-      at = at.get(step)!
+      at = at.getOrInsertComputed(step, () => new Map())
     }
   }
   return unlikeStored(object, steps, atom)

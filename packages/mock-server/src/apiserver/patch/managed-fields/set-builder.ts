@@ -54,14 +54,10 @@ class SetPrefix {
 
   #find(element: PathElement, node: FieldSet): SetPrefix {
     this.#next ??= new Map()
-    let byNode = this.#next.get(element)
-    if (byNode === undefined) this.#next.set(element, (byNode = new Map()))
-    let next = byNode.get(node)
-    if (next === undefined) {
-      next = this.#has(element) ? this.#joined(element, node) : new SetPrefix(this, element, node)
-      byNode.set(node, next)
-    }
-    return next
+    const byNode = this.#next.getOrInsertComputed(element, () => new Map())
+    return byNode.getOrInsertComputed(node, () =>
+      this.#has(element) ? this.#joined(element, node) : new SetPrefix(this, element, node),
+    )
   }
 
   #has(element: PathElement): boolean {

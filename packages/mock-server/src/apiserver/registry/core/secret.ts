@@ -1,4 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { KubeObject } from '@freshread/core'
 import { invalid, required, setOwn, tooLong, type FieldError } from '@freshread/core/apiserver'
 import { sortedByKey } from '../../../lib/go/order.ts'
@@ -45,7 +44,7 @@ export const secret: KindRecord = {
     if (Object.keys(texts).length === 0) return
     const encoder = new TextEncoder()
     const data = { ...mapAt(object, 'data') }
-    for (const key in texts) setOwn(data, key, base64Encode(encoder.encode(texts[key])))
+    for (const key in texts) setOwn(data, key, encoder.encode(texts[key]).toBase64())
     object['data'] = sortedByKey(data)
   },
   validate: validateSecret,

@@ -25,8 +25,7 @@ export function applyDefaults(object: object, schema: SchemaNode | undefined, op
   const { own = NONE, clock, isComplete } = options
   const type = goTypeOfSchema(schema)
   if (type === undefined) return
-  let plans = planCache.get(own)
-  if (plans === undefined) planCache.set(own, (plans = new Plans(own)))
+  const plans = planCache.getOrInsertComputed(own, () => new Plans(own))
   const plan = plans.of(type)
   if (plan !== undefined) applyPlan(object as Fields, plan, clock, isComplete)
 }

@@ -1,4 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { BinaryReader } from '@bufbuild/protobuf/wire'
 import { int64, setOwn } from '@freshread/core/apiserver'
 import { customTypes, readFields, unions } from './custom-types.ts'
@@ -64,7 +63,7 @@ function readValue(reader: BinaryReader, type: string): unknown {
     case 'float64':
       return reader.double()
     case 'bytes':
-      return base64Encode(reader.bytes())
+      return reader.bytes().toBase64()
     default:
   }
   const custom = customTypes.get(type)

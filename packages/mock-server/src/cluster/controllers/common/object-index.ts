@@ -31,7 +31,7 @@ export class ObjectIndex<T extends ApiObject> {
       const bucket = this.#buckets.get(value)
       if (!values.includes(value) && bucket?.delete(uid) && bucket.size === 0) this.#buckets.delete(value)
     }
-    for (const value of values) this.#buckets.set(value, (this.#buckets.get(value) ?? new Map()).set(uid, object))
+    for (const value of values) this.#buckets.getOrInsertComputed(value, () => new Map()).set(uid, object)
     if (values.length > 0) this.#valuesByUid.set(uid, values)
     else this.#valuesByUid.delete(uid)
   }

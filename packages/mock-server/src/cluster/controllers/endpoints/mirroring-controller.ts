@@ -28,9 +28,8 @@ function groupsOf({ subsets = [] }: Endpoints): EndpointGroup[] {
     for (const [i, { ip, ...target }] of [...addresses, ...notReadyAddresses].entries()) {
       const addressType = ipFamilyOf(ip)
       const key = JSON.stringify([addressType, ports])
-      const group = groups.get(key) ?? { addressType, ports, endpoints: [] }
+      const group = groups.getOrInsertComputed(key, () => ({ addressType, ports, endpoints: [] }))
       group.endpoints.push({ addresses: [ip], conditions: { ready: i < addresses.length }, ...target })
-      groups.set(key, group)
     }
   }
   return [...groups.values()]

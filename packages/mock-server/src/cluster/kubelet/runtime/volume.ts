@@ -42,7 +42,7 @@ export class Volume {
     if (!this.get(parent)) this.set(parent, DIRECTORY)
     this.#usedBytes += growth
     this.#entries.set(path, entry)
-    this.#children.set(parent, (this.#children.get(parent) ?? new Set<string>()).add(name))
+    this.#children.getOrInsertComputed(parent, () => new Set<string>()).add(name)
   }
 
   /** Deletes an entry and everything below it. */

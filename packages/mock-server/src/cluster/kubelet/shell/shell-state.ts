@@ -88,8 +88,7 @@ const processTables = new WeakMap<ProcessHost, Shell['processes']>()
 
 export function createShell(process: Process, sigterm: AbortSignal, execute: Shell['execute']): Shell {
   const { env, fs, stdin, stdout, stderr, depth } = process
-  const processes = processTables.get(process.host) ?? { lastId: 1, running: new Map() }
-  processTables.set(process.host, processes)
+  const processes = processTables.getOrInsertComputed(process.host, () => ({ lastId: 1, running: new Map() }))
   return {
     process,
     sigterm,

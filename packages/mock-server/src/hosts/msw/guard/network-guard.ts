@@ -81,7 +81,7 @@ function guardHttp1(guard: SharedGuard): void {
   vetoWrites((socket, chunk, encoding) => {
     // Skip a server's responses, and pipes such as stdout.
     if (Reflect.get(socket, 'server') || (socket.remotePort === undefined && !isEncrypted(socket))) return undefined
-    const requests = requestsOf.get(socket) ?? requestsOf.set(socket, new OutgoingRequests()).get(socket)!
+    const requests = requestsOf.getOrInsertComputed(socket, () => new OutgoingRequests())
     for (const head of requests.find(chunk, encoding)) {
       const error = guard.refusalOf({ ...head, host: headerOf(head, 'host'), accept: headerOf(head, 'accept'), socket })
       if (error) return error

@@ -1,4 +1,3 @@
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import { normalizeBase64 } from '../base64.ts'
 import type { GoType } from '../types.ts'
 import { integerOf, isJsonNumber } from './numbers.ts'
@@ -31,7 +30,7 @@ export function scalarDecoder({ kind, name, bits }: GoType): Decode {
         if (value === null) return null
         // Go also accepts an array of numbers for `[]byte`.
         if (Array.isArray(value)) {
-          return base64Encode(Uint8Array.from(value, (item) => Number(decodeInteger(item, at, 'uint8', 8))))
+          return Uint8Array.from(value, (item) => Number(decodeInteger(item, at, 'uint8', 8))).toBase64()
         }
         if (typeof value !== 'string') return mismatch(value, at, null)
         // Only the first error is reported. If there already is one, skip the base64 check, which would be slow if it

@@ -1,5 +1,4 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { base64Encode } from '@bufbuild/protobuf/wire'
 import { pause } from '@freshread/core/apiserver'
 import { md5 } from '@noble/hashes/legacy.js'
 import { sha256 } from '@noble/hashes/sha2.js'
@@ -85,7 +84,7 @@ export const streamCommands: Commands = {
     const width = parseInteger(options.get('w') ?? '76')
     return forEachInput(process, operands, async (input) => {
       if (options.has('d')) return process.stdout.write(decodeBase64(await input.text()))
-      const text = base64Encode(await input.bytes())
+      const text = (await input.bytes()).toBase64()
       process.stdout.write(width > 0 ? text.replaceAll(new RegExp(`.{1,${width}}`, 'g'), '$&\n') : text)
     })
   },
