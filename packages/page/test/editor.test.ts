@@ -291,7 +291,7 @@ describe.skipIf(!hasBrowser)('Create', () => {
   })
 
   it('says to remove a document that was edited after its creation', async () => {
-    const { button, paste, outcome, names } = await editMap()
+    const { button, paste, outcome } = await editMap()
     await button('New').click()
     await paste(`${manifest('c')}---\n${manifest('b')}`)
     await button('Create').click()
