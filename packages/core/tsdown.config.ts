@@ -16,8 +16,8 @@ const esm = defineConfig({
   fixedExtension: true,
   dts: true,
   sourcemap: true,
-  // Matches package names and `node:` modules, but not a Windows path such as `c:\src`. Two packages are inlined, because
-  // core needs only a few lines of each.
+  // Matches package names and `node:` modules, but not a Windows path such as `c:\src`. One package is inlined, because
+  // core needs only a few lines of it.
   deps: { neverBundle: [/^(?!@exodus\/)[a-z@][^:]/], onlyBundle: false },
   plugins: [
     inlinedLicenses,

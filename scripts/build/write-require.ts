@@ -20,7 +20,7 @@ writeCommonJsDeclarations('dist')
 function loader(path: string, file: string): string {
   return `'use strict'
 try {
-  module.exports = require('../${basename(file, '.cjs')}.mjs')
+  module.exports = require('./${basename(file, '.cjs')}.mjs')
 } catch (cause) {
   if (cause.code !== 'ERR_REQUIRE_ESM' && !/ES Module|import statement|'export'/.test(cause.message)) throw cause
   ${fallback(path, file)}
@@ -30,7 +30,7 @@ try {
 
 function fallback(path: string, file: string): string {
   const commonJs = file.replace('./dist/', './dist/cjs/')
-  if (existsSync(commonJs)) return `module.exports = require('../${posix.relative(posix.dirname(file), commonJs)}')`
+  if (existsSync(commonJs)) return `module.exports = require('./${posix.relative(posix.dirname(file), commonJs)}')`
   return `throw new Error(
     '${posix.join(name, path)} is an ES module, which require() cannot load here. Use serve() instead, or run Jest ' +
       'with ES modules; see docs/testing/setup.md#jest in the FreshRead repository',

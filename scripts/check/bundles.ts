@@ -14,12 +14,12 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 0.7 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 1.6 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.7 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 54.9 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 131.2 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 166.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 176.3 },
-  { entry: 'node', imports: 'connect', limitKb: 225.2 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 65 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 54.6 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 130.6 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 165.9 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 175.6 },
+  { entry: 'node', imports: 'connect', limitKb: 224.6 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 64.1 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
@@ -38,7 +38,7 @@ const UNUSED = [
 const resolveDir = join(import.meta.dirname, '../../packages/client/dist')
 for (const { entry, imports, limitKb } of programs) {
   const { outputFiles } = await build({
-    stdin: { contents: `export { ${imports} } from '../${entry}.mjs'`, resolveDir },
+    stdin: { contents: `export { ${imports} } from './${entry}.mjs'`, resolveDir },
     platform: entry === 'node' ? 'node' : 'browser',
     format: 'esm',
     bundle: true,

@@ -38,7 +38,7 @@ export async function run(): Promise<void> {}
 
 export function undocumented(): void {}
 `
-  const link = (label: string, target = 'a.ts') => `[\`${label}\`](../../packages/client/src/${target})`
+  const link = (label: string, target = 'a.ts') => `[\`${label}\`](../packages/client/src/${target})`
   const problemsOf = (markdown: string) =>
     symbolLinkProblems('docs/a.md', (file) => ({ 'docs/a.md': markdown, 'packages/client/src/a.ts': source })[file])
 

@@ -9,7 +9,7 @@
 //     [--library http2] [--rounds 21] [--requests 500] [--only get,list] [--ca-file] [--against DIRECTORY] [--profile DIRECTORY]
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'

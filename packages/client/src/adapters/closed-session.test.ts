@@ -58,23 +58,23 @@ const CLIENTS: Record<string, { connect(session: FreshReadSession, fetch: Fetch)
 
 /** Calls the interceptor as undici does, on a dispatcher that sends with `fetch`. */
 function undiciFetch(session: FreshReadSession, fetch: Fetch) {
-  const dispatch = freshReadInterceptor(session)((
-    { method, path, body }: DispatchOptions,
-    handler: DispatchHandler,
-  ) => {
-    const ended = new AbortController()
-    const controller = { abort: (reason: unknown) => ended.abort(reason), pause() {}, resume() {} }
-    const respond = async (response: Response): Promise<void> => {
-      handler.onResponseStart!(controller, response.status, Object.fromEntries(response.headers))
-      handler.onResponseData!(controller, Buffer.from(await response.text()))
-      handler.onResponseEnd!(controller, {})
-    }
-    handler.onRequestStart!(controller, undefined)
-    const send = (): Promise<Response> => fetch(BASE + path, { method, signal: ended.signal })
-    const response = body ? buffer(body as Readable).then(send) : send()
-    response.then(respond, (error: Error) => handler.onResponseError!(controller, error))
-    return true
-  })
+  const dispatch = freshReadInterceptor(session)(
+    ({ method, path, body }: DispatchOptions, handler: DispatchHandler) => {
+      const ended = new AbortController()
+      const controller = { abort: (reason: unknown) => ended.abort(reason), pause() {}, resume() {} }
+      const respond = async (response: Response): Promise<void> => {
+        handler.onResponseStart!(controller, response.status, Object.fromEntries(response.headers))
+        handler.onResponseData!(controller, Buffer.from(await response.text()))
+        handler.onResponseEnd!(controller, {})
+      }
+      handler.onRequestStart!(controller, undefined)
+      const send = (): Promise<Response> => fetch(BASE + path, { method, signal: ended.signal })
+      const response = body ? buffer(body as Readable).then(send) : send()
+      response.then(respond, (error: Error) => handler.onResponseError!(controller, error))
+      return true
+    },
+    undefined,
+  )
   return (url: string, { method = 'GET', signal }: RequestInit = {}, options?: object): Promise<Response> =>
     new Promise((resolve, reject) => {
       dispatch(

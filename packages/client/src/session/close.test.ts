@@ -144,10 +144,13 @@ describe('a later call', () => {
     expect((await fetch('https://example.test/users', PATCH)).status).toBe(200)
   })
 
-  it('is not dispatched by undici to learn its origin', async () => {
+  it('is not dispatched by undici', async () => {
     const session = new FreshReadSession()
     const dispatched: unknown[] = []
-    const dispatch = freshReadInterceptor(session)((...[options]: [object, object]) => !!dispatched.push(options))
+    const dispatch = freshReadInterceptor(session)(
+      (...[options]: [object, object]) => !!dispatched.push(options),
+      new URL(OBJECT).origin,
+    )
     await session.close()
     const error = await new Promise((resolve) => {
       const handler = { onResponseError: (_: unknown, failure: Error) => resolve(failure) }

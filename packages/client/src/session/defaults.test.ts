@@ -1,4 +1,3 @@
-import { KubeConfig } from '@kubernetes/client-node'
 import { describe, expect, it } from 'vitest'
 import {
   CACHED_OBJECT,
@@ -13,25 +12,11 @@ import { configMap } from '../../test/support/stubs/scripted.ts'
 import { THROTTLED } from '../../test/support/stubs/switchable-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { settingsOf } from '../api/transport/transport.ts'
-import { makeKubeClient } from '../integrations/client-node/connect.ts'
 import { freshReadToken } from '../integrations/middleware/token-middleware.ts'
-import { connect } from '../node/connect.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 import type { SessionOptions } from './options.ts'
 
 const baseURL = 'https://cluster.test'
-
-function kubeConfig() {
-  const config = new KubeConfig()
-  config.loadFromClusterAndUser({ name: 'test', server: baseURL, skipTLSVerify: false }, { name: 'jane' })
-  return config
-}
-
-const CLIENTS = {
-  KubeClient: (options) => new KubeClient({ baseURL, ...options }),
-  connect: (options) => connect({ server: baseURL, ...options }),
-  makeKubeClient: (options) => makeKubeClient(kubeConfig(), options),
-} satisfies Record<string, (options: object) => KubeClient>
 
 describe('a session without options', () => {
   it('does not let a retry undo a later write', async () => {

@@ -387,7 +387,7 @@ it.each([
     ({
       plan: { url: PATH, resourceVersion: pin, source: 'pin' },
       outcome: { kind: 'ok' },
-      facts: {},
+      classification: {},
       baseline: {},
     }) as never
   function checksPerList(count: number): number {

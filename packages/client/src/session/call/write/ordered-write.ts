@@ -68,7 +68,7 @@ export class OrderedWrite {
 
   /** Resolves to true when the write may be sent, or to false if its time runs out. Rejects if the caller aborts. */
   async waitForTurn(): Promise<boolean> {
-    const { signal, closer, exchange } = this.#write
+    const { signal, closer } = this.#write
     if (this.#pendingName) {
       const linked = closer?.link(signal)
       let name: string | undefined
