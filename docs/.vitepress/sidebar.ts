@@ -71,6 +71,7 @@ export const manualSidebar: DefaultTheme.SidebarItem[] = [
       { text: 'Build an operator', link: '/guides/operator' },
       { text: 'Build an operator with webhooks', link: '/guides/cronjob' },
       { text: 'Run a Job', link: '/guides/run-a-job' },
+      { text: 'Helm hooks', link: '/guides/helm-hooks' },
       { text: 'Upgrade an operator', link: '/guides/upgrades' },
       { text: 'Replace client-node mocks', link: '/guides/replace-mocks' },
       { text: 'More examples', link: '/examples' },

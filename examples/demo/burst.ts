@@ -7,7 +7,7 @@ const SEATS = 5
 /** Sends a burst of creates to a throttled server, with and without a session. */
 export async function showBurst(stage: Stage): Promise<void> {
   const { control, timeline } = stage
-  timeline.heading('The API server throttles a burst')
+  timeline.heading('The API server throttles a burst', 'A throttled burst')
   const endThrottle = control.throttle({ concurrency: SEATS, serviceMs: 200 })
   timeline.event('control', `throttle: ${SEATS} requests at once, and 429 for the others`)
   for (const [client, http] of createClients(stage).clients) {

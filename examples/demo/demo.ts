@@ -43,6 +43,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
   await showTwoSaves(stage)
   await showRestart(stage)
   await showCachedRead(stage)
+  timeline.summarize()
   await server.close()
   await strict.close()
 }

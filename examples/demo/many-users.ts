@@ -3,31 +3,33 @@ import type { AxiosInstance } from 'axios'
 import { STALL_MS, type Stage, createClients, duringStall } from './scene.ts'
 
 const USERS = 20
+const CACHED = '?resourceVersion=0'
 const CONFIG_MAPS = '/api/v1/namespaces/shop/configmaps'
 
 /** Lets many users list their own writes during a stall, and counts the lists that fall back to etcd. */
 export async function showManyUsers(stage: Stage): Promise<void> {
   const { timeline } = stage
-  timeline.heading(`${USERS} users each create a ConfigMap and list, during a stall of ${STALL_MS / 1000} s`)
+  timeline.heading(
+    `${USERS} users each create a ConfigMap and list, during a stall of ${STALL_MS / 1000} s`,
+    `${USERS} users in a stall`,
+  )
   const { clients } = createClients(stage)
-  for (const query of ['?resourceVersion=0', '']) {
-    for (const [name, http] of clients) {
-      await duringStall(stage, () =>
-        timeline.ask(name, `POST, then LIST configmaps${query}`, () => runUsers(http, query), String),
-      )
-    }
+  for (const [name, http] of clients) {
+    await duringStall(stage, () =>
+      timeline.ask(name, `POST, then LIST configmaps${CACHED}`, () => runUsers(http), String),
+    )
   }
 }
 
-async function runUsers(http: AxiosInstance, query: string): Promise<string> {
+async function runUsers(http: AxiosInstance): Promise<string> {
   const fallbacksBefore = await countFallbacks(http)
   const users = Array.from({ length: USERS }, async () => {
     const created = await http.post<V1ConfigMap>(CONFIG_MAPS, { metadata: { generateName: 'user-' } })
-    const { data } = await http.get<V1ConfigMapList>(CONFIG_MAPS + query)
+    const { data } = await http.get<V1ConfigMapList>(CONFIG_MAPS + CACHED)
     return data.items.some(({ metadata }) => metadata?.name === created.data.metadata?.name)
   })
   const stale = (await Promise.all(users)).filter((hasWrite) => !hasWrite).length
-  return `${stale} stale lists, ${(await countFallbacks(http)) - fallbacksBefore} from etcd`
+  return `${stale} stale, ${(await countFallbacks(http)) - fallbacksBefore} from etcd`
 }
 
 async function countFallbacks(http: AxiosInstance): Promise<number> {

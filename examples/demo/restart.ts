@@ -5,7 +5,7 @@ import { type Stage, createClients } from './scene.ts'
 /** Creates an object with and without a session, while the server is down. */
 export async function showRestart(stage: Stage): Promise<void> {
   const { control, clock, timeline } = stage
-  timeline.heading('The API server restarts')
+  timeline.heading('The API server restarts', 'A restart')
   const report = { metadata: { generateName: 'report-' } }
 
   const endOutage = control.outage()

@@ -5,23 +5,22 @@ const DEPLOYMENT = '/apis/apps/v1/namespaces/shop/deployments/checkout'
 const STRATEGIC = { headers: { 'content-type': 'application/strategic-merge-patch+json' } }
 
 const READS: readonly { title: string; image: string; query: (written: string) => string }[] = [
-  { title: 'A plain read needs no pin', image: 'checkout:1.9.0', query: () => '' },
   { title: 'A cached read', image: 'checkout:1.9.1', query: () => '?resourceVersion=0' },
   {
-    title: 'A read that is pinned by hand',
+    title: 'A read pinned by hand',
     image: 'checkout:1.9.2',
     query: (written) => `?resourceVersion=${written}`,
   },
 ]
 
-/** Lets both clients update a Deployment during a stall, and read it back in three ways. */
+/** Lets both clients update a Deployment during a stall, and read it back in two ways. */
 export async function showStall(stage: Stage): Promise<void> {
   const { timeline } = stage
   const { clients, session } = createClients(stage)
   printRetries(session, timeline)
 
   for (const { title, image, query } of READS) {
-    timeline.heading(`${title}: the watch cache stalls for ${STALL_MS / 1000} s`)
+    timeline.heading(`${title}: the watch cache stalls for ${STALL_MS / 1000} s`, title)
     const patch = { spec: { template: { spec: { containers: [{ name: 'checkout', image }] } } } }
     await duringStall(stage, async () => {
       let written = ''
@@ -52,5 +51,5 @@ export async function showStall(stage: Stage): Promise<void> {
 
 function describe({ spec }: V1Deployment, written: string): string {
   const image = spec?.template.spec?.containers[0]?.image
-  return `image ${image}: ${image === written ? 'its own write' : 'stale'}`
+  return `${image}, ${image === written ? 'fresh' : 'stale'}`
 }

@@ -6,7 +6,10 @@ import { type Stage, createClients, printRetries, throwSummary } from './scene.t
 /** Lists on a lagging server that returns 429 instead of reading etcd, while another client keeps writing. */
 export async function showSteadyLag(stage: Stage): Promise<void> {
   const { control, baseURL, clock, timeline } = stage
-  timeline.heading('A cluster that returns 429 instead of reading etcd: ConsistentListFromCacheSkipTimeoutFallback')
+  timeline.heading(
+    'A cluster that returns 429 instead of reading etcd: ConsistentListFromCacheSkipTimeoutFallback',
+    'A list under lag',
+  )
   const { clients, session } = createClients(stage)
   printRetries(session, timeline)
   const write = (): Promise<unknown> =>

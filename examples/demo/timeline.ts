@@ -1,5 +1,6 @@
 import { styleText } from 'node:util'
 import { systemClock, type Clock } from '@freshread/core'
+import { Summary } from './summary.ts'
 
 type Style = Parameters<typeof styleText>[0]
 
@@ -12,6 +13,7 @@ export class Timeline {
   readonly #clock: Clock
   readonly #start: number
   #ticker: NodeJS.Timeout | undefined
+  readonly #summary = new Summary()
   readonly #waiting = new Map<string, number>()
 
   constructor(out: Out = process.stdout, clock: Clock = systemClock) {
@@ -20,8 +22,16 @@ export class Timeline {
     this.#start = clock.now()
   }
 
-  heading(text: string): void {
+  /** @param name the scene's row in the summary */
+  heading(text: string, name: string = text): void {
+    this.#summary.startScene(name)
     this.line(`\n${this.#style('bold', text)}`)
+  }
+
+  summarize(): void {
+    const [header = '', ...rows] = this.#summary.lines()
+    this.line(`\n${this.#style('bold', header)}`)
+    for (const row of rows) this.line(row)
   }
 
   note(text: string): void {
@@ -45,10 +55,10 @@ export class Timeline {
     this.#tick()
     try {
       const answer = await request()
-      this.#outcome(who, began, this.#style('green', describe(answer)))
+      this.#outcome(who, began, 'green', describe(answer))
       return answer
     } catch (error) {
-      this.#outcome(who, began, this.#style('red', error instanceof Error ? error.message : String(error)))
+      this.#outcome(who, began, 'red', error instanceof Error ? error.message : String(error))
       return undefined
     } finally {
       this.#waiting.delete(`${who} ${what}`)
@@ -56,9 +66,10 @@ export class Timeline {
     }
   }
 
-  #outcome(who: string, began: number, text: string): void {
+  #outcome(who: string, began: number, style: Style, text: string): void {
+    this.#summary.record(who, text)
     this.line(
-      `${this.#stamp()}  ${this.#style('cyan', who.padEnd(12))} └─ ${text} ${this.#style('dim', `after ${seconds(this.#clock.now() - began)}`)}`,
+      `${this.#stamp()}  ${this.#style('cyan', who.padEnd(12))} └─ ${this.#style(style, text)} ${this.#style('dim', `after ${seconds(this.#clock.now() - began)}`)}`,
     )
   }
 

@@ -1,4 +1,4 @@
-// Runs `deployChart` of docs/client/deploying.md.
+// Runs `deployChart` of docs/guides/helm-hooks.md.
 import { expect, test } from 'vitest'
 import type { KubeClient } from '../../packages/client/src/index.ts'
 import { formatManifests } from '../../packages/client/src/yaml.ts'
@@ -17,7 +17,7 @@ async function start() {
   const cluster = await startSampleCluster({ cluster: { images: { missing: { pullError: 'not found' } } } })
   await cluster.server.load({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } })
   async function deploy(objects: object[], timeoutMs = 60_000) {
-    const code = sampleWith('docs/client/deploying.md', 'deployChart').replace('300_000', String(timeoutMs))
+    const code = sampleWith('docs/guides/helm-hooks.md', 'deployChart').replace('300_000', String(timeoutMs))
     const { deployChart } = await importSample<{ deployChart: (kube: KubeClient, text: string) => Promise<void> }>(code)
     await deployChart(cluster.kube, formatManifests(objects))
   }

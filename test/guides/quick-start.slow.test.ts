@@ -3,13 +3,14 @@ import { execFile } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { expect, onTestFinished, test } from 'vitest'
-import { KubeClient } from '../../packages/client/src/index.ts'
+import { expect, test } from 'vitest'
 import { followGuide } from '../../scripts/docs/follow-guide.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
 import { configMap } from '../support/objects.ts'
 import { startSampleCluster } from './sample-cluster.ts'
-import { importSample, sampleFolder, sampleWith } from './sample-folder.ts'
+import { sampleFolder } from './sample-folder.ts'
+
+const NAME = 'freshread-quick-start'
 
 function createProject() {
   const folder = sampleFolder()
@@ -42,7 +43,7 @@ test('both tests fail without the session', { timeout: 120_000 }, async () => {
   expect(await project.runTests()).toMatchObject({ numPassedTests: 0, numFailedTests: 2 })
 })
 
-test('the program lists its ConfigMap under lag, and deletes it', { timeout: 120_000 }, async () => {
+test('one program lists its ConfigMap under lag, and the other deletes it', { timeout: 120_000 }, async () => {
   const { server } = await startSampleCluster({ tls: true })
   server.control.lag(200)
   const project = createProject()
@@ -51,68 +52,32 @@ test('the program lists its ConfigMap under lag, and deletes it', { timeout: 120
 
   expect(stdout).toContain('freshread-quick-start')
   expect(stderr).toBe('')
+  await project.node('remove.js')
   expect((await server.fetch('/api/v1/namespaces/default/configmaps/freshread-quick-start')).status).toBe(404)
 })
 
-test('the program deletes its ConfigMap although the list is forbidden', { timeout: 120_000 }, async () => {
-  const { server, names } = await startSampleCluster()
-  server.control.fail({ status: 403, match: { verb: 'list' } })
+test('a second run of each program fails, and changes nothing', { timeout: 120_000 }, async () => {
+  const { server } = await startSampleCluster()
   const project = createProject()
-
-  await expect(project.node('app.js')).rejects.toThrow('403')
-  expect(await names('configmaps')).not.toContain('freshread-quick-start')
+  await project.node('app.js')
+  await expect(project.node('app.js')).rejects.toThrow('409')
+  server.control.failNext({ status: 429, match: { verb: 'delete' } })
+  await project.node('remove.js')
+  await expect(project.node('remove.js')).rejects.toThrow('404')
+  expect(server.journal.writes().map(({ status }) => status)).toEqual([201, 409, 429, 200])
 })
 
-interface Settings {
-  create(name: string): Promise<{ data: { metadata: object } }>
-  remove(metadata: object): Promise<unknown>
-}
-
-/** Returns the sample's module, and the metadata of the ConfigMap `theme` that it has created. */
-async function startSettings() {
-  const cluster = await startSampleCluster()
-  const code = sampleWith('docs/quick-start.md', 'function createSettings')
-  const { createSettings } = await importSample<{ createSettings: (kube: KubeClient) => Settings }>(code)
-  const kube = new KubeClient({ baseURL: cluster.url })
-  onTestFinished(() => kube.session.close())
-  const settings = createSettings(kube)
-  const { metadata } = (await settings.create('theme')).data
-  cluster.server.journal.clear()
-  return { ...cluster, settings, metadata }
-}
-
-test.each(['', undefined, '.', '..', '../secrets/db', '%2e%2e', '?', '#', 'theme?x', ' '])(
-  'remove sends nothing for the name %j',
-  async (name) => {
-    const { server, settings, metadata } = await startSettings()
-    await expect(settings.remove({ ...metadata, name })).rejects.toThrow('Invalid name')
-    expect(server.journal.writes()).toEqual([])
-  },
-)
-
-test('remove sends nothing without a uid', async () => {
-  const { server, settings } = await startSettings()
-  await expect(settings.remove({ name: 'theme' })).rejects.toThrow('uid of theme is missing')
-  expect(server.journal.writes()).toEqual([])
-})
-
-test('remove outlasts a 429, and a second call gets 404', async () => {
-  const { server, settings, metadata } = await startSettings()
-  server.control.failNext({ status: 429, retryAfterSeconds: 1 })
-  await settings.remove(metadata)
-  await expect(settings.remove(metadata)).rejects.toMatchObject({ status: 404 })
-})
-
-test("a retried remove keeps a colleague's new object of that name", async () => {
-  const { server, kube, settings, metadata, names } = await startSettings()
+test("a retried delete keeps a colleague's new object of that name", { timeout: 120_000 }, async () => {
+  const { server, kube, names } = await startSampleCluster()
   const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
-  server.control.failNext({ status: 429, retryAfterSeconds: 1 })
+  await maps.create(configMap(NAME))
+  server.control.failNext({ status: 429, match: { verb: 'delete' } })
   // The colleague acts just before the retry is served.
   async function replace(): Promise<undefined> {
-    await maps.delete('theme')
-    await maps.create(configMap('theme'))
+    await maps.delete(NAME)
+    await maps.create(configMap(NAME))
   }
   server.control.failNext(replace, { verb: 'delete' })
-  await expect(settings.remove(metadata)).rejects.toMatchObject({ status: 409 })
-  expect(await names('configmaps')).toContain('theme')
+  await expect(createProject().node('remove.js')).rejects.toThrow('409')
+  expect(await names('configmaps')).toContain(NAME)
 })

@@ -123,6 +123,7 @@ function verifyReadmeTest(project: Project, { tarballs }: Sources): void {
   writeFileSync(join(project.directory, 'fresh.test.ts'), sample.code)
   project.run('npm', 'install', ...packages)
   project.run('vitest', 'run')
+  assert.equal(runAsDocumented(project, 'README.md').trim(), '1')
 
   followGuide('../quick-start.md', project.directory)
   project.run('npm', 'pkg', 'set', 'type=module')
@@ -199,7 +200,6 @@ export const routes: readonly Route[] = [
       verifyConnect(project, 'node')
       verifyConnect(project, 'node', '--no-experimental-require-module')
       verifyGettingStarted(project)
-      assert.match(runAsDocumented(project, 'README.md'), /web is ready/)
       await verifyEtcd(project)
       verifyLibraries(project.directory, TSC)
       project.run('npm', 'install', 'zod')

@@ -28,6 +28,15 @@ const FIXED_METADATA: readonly string[] = [
  * ```ts
  * await retryOnConflict(async () => maps.update(mergeEdit(original, edited, await maps.get('settings'))))
  * ```
+ * @remarks
+ * These rare merges prefer one side without a conflict:
+ * - A map that Kubernetes treats as one value, such as a Service's selector, merges by key.
+ * - If both sides add the same item or map, and the colleague's has further fields, the colleague's is kept.
+ * - If the user empties a list and the colleague removes it, or the reverse, the colleague's form is kept. A custom
+ *   resource may tell them apart.
+ * - A renamed item, and a changed list without unique names, are the user's as a whole. In a conflict's `merged`, they
+ *   can hold values that a colleague has replaced since, or masked ones.
+ *
  * @param original the object that the editor was opened with. It may be trimmed or masked, but needs its `uid`
  * @param edited a deep copy of `original`, with the user's changes. Whatever it lacks of `original` is deleted
  * @param current the whole object, as the server has it now
