@@ -8,8 +8,6 @@ packages:
 
 # The README's two commands need no install before them.
 verifyDepsBeforeRun: install
-# Name the required Node at once, instead of failing on the first TypeScript file.
-engineStrict: true
 # The client's tests use the server, which may use the client. No build needs another package's output.
 ignoreWorkspaceCycles: true
 allowBuilds:
