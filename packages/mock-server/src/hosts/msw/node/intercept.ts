@@ -7,8 +7,8 @@ import { processRouter } from './router.ts'
 import { hasLink, serveLinks } from './socket-links.ts'
 
 /** Prepares to intercept every HTTP and WebSocket client of this process. */
-export async function interceptProcess(rank?: Route['rank']): Promise<Intercept> {
-  const intercept = await interceptWith('setupKubeServer', { router: processRouter, rank, onUpgrade: serveLinks })
+export async function interceptProcess(rank?: Route['rank'], caller = 'setupKubeServer'): Promise<Intercept> {
+  const intercept = await interceptWith(caller, { router: processRouter, rank, onUpgrade: serveLinks })
   return async (target) => {
     const interception = await intercept(target)
     // A wrapper of the WebSocket class stays in place if other code has wrapped it again, so it must become inactive.
