@@ -1,10 +1,11 @@
 // Compares connect(), client-node and axios with axios-retry on a real kube-apiserver: start-up, CPU per GET, stale reads,
-// etcd's lists during a stall, failed lists under a steady lag, writes that a retry undoes, and contending updates.
-//   pnpm bench alternatives [--only-writes | --only-updates]
+// etcd's lists during a stall, failed lists under a steady lag or two faults, writes that a retry undoes, and contending updates.
+//   pnpm bench alternatives [--only-writes | --only-updates | --only-mixed]
 import { readOptions } from '../../../scripts/options.ts'
 import { CONTENDERS } from './contenders.ts'
 import { measureContendingUpdates } from './contending-updates.ts'
 import { measureCosts } from './cost.ts'
+import { measureMixedFaults } from './mixed-faults.ts'
 import { measureStaleReads } from './stale-reads.ts'
 import { measureStalledLists } from './stalled-lists.ts'
 import { measureFailedLists } from './steady-lag.ts'
@@ -16,11 +17,12 @@ const LAGS_MS = [0, 20]
 const STEADY_LAG_MS = 4000
 
 const flag = { type: 'boolean', default: false } as const
-const { values } = readOptions({ options: { 'only-writes': flag, 'only-updates': flag } })
-const runsAll = !values['only-writes'] && !values['only-updates']
+const { values } = readOptions({ options: { 'only-writes': flag, 'only-updates': flag, 'only-mixed': flag } })
+const runsAll = !Object.values(values).includes(true)
 if (runsAll) await compareReads()
 if (runsAll || values['only-writes']) await compareWrites()
 if (runsAll || values['only-updates']) await compareUpdates()
+if (runsAll || values['only-mixed']) await compareMixedFaults()
 
 async function compareReads(): Promise<void> {
   await withServer({}, async (server, target) => {
@@ -60,4 +62,17 @@ async function compareUpdates(): Promise<void> {
     console.log('Concurrent updates of one counter')
     console.table(await measureContendingUpdates(target))
   })
+}
+
+async function compareMixedFaults(): Promise<void> {
+  const rows: Record<string, object> = {}
+  for (const [title, createClient] of Object.entries(CONTENDERS)) {
+    // Without a session, only a plain list includes the write.
+    const method = title.startsWith('FreshRead') ? 'listAtVersion0' : 'list'
+    await withServer({}, async (server) => {
+      rows[title] = await measureMixedFaults(server, createClient, (client) => client[method])
+    })
+  }
+  console.log('Fresh lists during a stall with throttling')
+  console.table(rows)
 }
