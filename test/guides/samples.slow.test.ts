@@ -138,9 +138,7 @@ describe('the samples in the READMEs and docs/', () => {
 
   describe("the README's test, without the session", async () => {
     const sample = suites.find(({ page }) => page === 'README.md')!
-    const code = sample.code
-      .replace('attachFreshRead(http, client)', "http.defaults.baseURL = 'https://cluster.test'")
-      .replace(/lag\(\d+\)/, 'lag(60_000)')
+    const code = sample.code.replace('attachFreshRead(http, session)', '').replace(/lag\(\d+\)/, 'lag(60_000)')
     await declareFailingSuite({ ...sample, code }, 'expected [] to match object')
   })
 })
