@@ -227,7 +227,7 @@ describe('server.webSocket', () => {
     'reports an injected %i without suggesting that a proxy caused the error',
     async (status) => {
       const { server, pods } = await start({}, { waitForServerMs: 0 })
-      server.control.failNext({ status, match: { subresource: 'exec' } })
+      server.control.failNext({ status, retryAfterSeconds: 0, match: { subresource: 'exec' } })
       await expect(execInPod(pods, 'a', ['true'])).rejects.toMatchObject({
         cause: { message: expect.stringMatching(new RegExp(`response: ${status}\\)$`)) },
       })

@@ -213,6 +213,6 @@ it('names the remedy and patches nothing if the private members of @mswjs/interc
   await import('./node/router.ts')
   vi.stubGlobal('__MSW_INTERCEPTORS_REGISTRY', undefined)
   onTestFinished(() => void vi.unstubAllGlobals())
-  await expect(blockRealClusters()).rejects.toThrow('Pin @mswjs/interceptors')
+  await expect(blockRealClusters()).rejects.toThrow('Upgrade FreshRead, or use kubeHandlers()')
   expect(await eventsOf(net.connect(await closedPort(), host))).toEqual(['error ECONNREFUSED', 'close true'])
 })
