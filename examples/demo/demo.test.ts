@@ -36,7 +36,7 @@ it('shows both clients with the same requests, and ends with their results', asy
   expect(memory).toMatch(/KubeCache.*banner: sale, its own write, 0 requests/)
   expect(summary!.split('\n').map((line) => line.split(/ {2,}/))).toEqual([
     ['Scene', 'Plain axios', 'FreshRead'],
-    ['A cached read', expect.stringMatching(/, stale$/), 'checkout:1.9.1, fresh'],
+    ['A cached read', 'checkout:1.8.2, stale', 'checkout:1.9.1, fresh'],
     ['A read pinned by hand', '504 Timeout', 'checkout:1.9.2, fresh'],
     ['20 users in a stall', '20 stale, 0 from etcd', '0 stale, 0 from etcd'],
     ['A list under lag', '429 Timeout', '3 pods'],

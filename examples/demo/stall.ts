@@ -50,6 +50,6 @@ export async function showStall(stage: Stage): Promise<void> {
 }
 
 function describe({ spec }: V1Deployment, written: string): string {
-  const image = spec?.template.spec?.containers[0]?.image
+  const image = spec?.template.spec?.containers[0]?.image?.split('/').at(-1)
   return `${image}, ${image === written ? 'fresh' : 'stale'}`
 }
