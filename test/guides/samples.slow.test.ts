@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { globalAgent } from 'node:https'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -65,6 +66,8 @@ async function declareFailingSuite(sample: Sample, error: string): Promise<void>
 
 function describeSuites(selected: readonly Sample[]): void {
   describe.each(selected)('$page, line $line', async (sample) => {
+    // A reader saves each sample as its own file, so none may get the pooled connections of another.
+    afterAll(() => globalAgent.destroy())
     if (sample.code.includes('// This test fails')) return declareFailingSuite(sample, sample.nextBlock)
     const output = await run(sample)
     afterAll(() => expect(output.mismatches()).toEqual([]))
