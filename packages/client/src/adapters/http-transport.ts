@@ -46,6 +46,11 @@ export class RawResponse {
   readonly body: Uint8Array<ArrayBuffer> | ChunkSource
   readonly head: ResponseHead
 
+  /** A client's response can reach another copy of this package, as between the routes of Next.js. */
+  static [Symbol.hasInstance](value: unknown): value is RawResponse {
+    return 'toFetchResponse' in Object(value)
+  }
+
   /** @param head has lower-case header names */
   constructor(head: ResponseHead, body: RawResponse['body']) {
     this.status = head.status
