@@ -69,7 +69,8 @@ describe.each(['3', '2'] as const)("an outage in the user's own set-up of msw %s
   it('breaks open and new WebSockets', async () => {
     const open = () => new WebSocket(`${url.replace('http', 'ws')}/api/v1/namespaces?watch=true`)
     const socket = open()
-    await once(socket, 'message')
+    const [{ data }] = await once(socket, 'message')
+    expect(JSON.parse(data)).toMatchObject({ type: 'ADDED', object: { kind: 'Namespace' } })
     server.control.outage()
     expect(await once(socket, 'close')).toMatchObject([{ code: 1006 }])
     expect(await once(open(), 'close')).toMatchObject([{ code: 1006 }])
