@@ -1,3 +1,4 @@
+import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, it } from 'vitest'
 import { stubClient } from '../../test/support/stubs/stub-client.ts'
 import * as client from '../index.ts'
@@ -136,5 +137,57 @@ describe('options from a class', () => {
 
   it('are validated', () => {
     expect(() => new client.FreshReadSession(Object.create({ maxWaitMs: 'long' }))).toThrow('"maxWaitMs" must be')
+  })
+})
+
+describe('a method of a class as an option', () => {
+  class Tenant {
+    readonly #name: string
+    constructor(name: string) {
+      this.#name = name
+    }
+    headers() {
+      return { 'x-tenant': this.#name }
+    }
+    transform(object: client.KubeObject) {
+      return { ...object, tenant: this.#name }
+    }
+  }
+  class Customer extends Tenant {}
+
+  it.each([Tenant, Customer])('is called on its instance of $name', async (Options) => {
+    const sent: unknown[] = []
+    const fetch = async (_url: unknown, init: RequestInit) => {
+      sent.push(new Headers(init.headers).get('x-tenant'))
+      return Response.json(OBJECT)
+    }
+    for (const name of ['a', 'b']) {
+      await using kube = new client.KubeClient(Object.assign(new Options(name), { baseURL: 'https://a.test', fetch }))
+      await maps(kube).get('a')
+    }
+    expect(sent).toEqual(['a', 'b'])
+  })
+
+  it('shares a view between calls with one instance, but not between instances', async () => {
+    await using server = createKubeServer()
+    await using kube = new client.KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
+    await using cache = new client.KubeCache()
+    await maps(kube).create(OBJECT)
+    const [a, b] = [new Tenant('a'), new Tenant('b')]
+    const seen = []
+    for (const tenant of [a, a, b]) seen.push((await cache.of(maps(kube), tenant).get('a')).tenant)
+    expect(seen).toEqual(['a', 'a', 'b'])
+    expect(server.journal.entries({ verb: 'watch' })).toHaveLength(2)
+  })
+
+  it("leaves a getter's function and a default's function as they are", () => {
+    const warn = () => {}
+    class Settings {
+      get warn() {
+        return warn
+      }
+    }
+    for (const options of [new Settings(), Object.create({ warn })])
+      expect(new client.FreshReadSession(options).options.warn).toBe(warn)
   })
 })

@@ -1,4 +1,5 @@
 import { ownError } from './caller-stack.ts'
+import { inheritedValue } from './inherited-value.ts'
 import { placeRemedy } from './option-places.ts'
 
 /** The values that an option accepts. */
@@ -87,7 +88,7 @@ export function withInherited<T>(options: T, known: object): T {
   if ('throwIfAborted' in options) throw ownError(new TypeError('The options are an AbortSignal. Pass { signal }'))
   const inherited = Object.keys(known).filter((name) => name in options && !Object.hasOwn(options, name))
   if (inherited.length === 0) return options
-  return { ...options, ...Object.fromEntries(inherited.map((name) => [name, options[name as keyof T]])) }
+  return { ...options, ...Object.fromEntries(inherited.map((name) => [name, inheritedValue(options, name)])) }
 }
 
 /** Throws a TypeError unless a result of `validateOptions` has each of `names`. */
