@@ -86,7 +86,10 @@ describe.skipIf(!api || !control)('on a real server with frozen watch caches', (
 
   it.each(ROWS)('%s: the result is the same with and without a session', { timeout: 120_000 }, async (what, story) => {
     const told: string[][] = []
-    for (const [i, session] of [undefined, {}, { plainReads: 'after-write' as const }].entries()) {
+    // Only this session pins a plain GET, and so waits for the frozen cache in vain.
+    const warnings: string[] = []
+    const pinning: SessionOptions = { plainReads: 'after-write', warn: (message) => void warnings.push(message) }
+    for (const [i, session] of [undefined, {}, pinning].entries()) {
       const [me, other] = [actor(session), actor(undefined)]
       const name = `row-${ROWS.findIndex(([one]) => one === what)}-${i}-${Date.now()}`
       await me('POST', '', map(`${name}-mine`))
@@ -96,6 +99,7 @@ describe.skipIf(!api || !control)('on a real server with frozen watch caches', (
     }
     console.log(what, told)
     expect(told.slice(1)).toEqual([told[0], told[0]])
+    expect(warnings.filter((message) => !message.includes('did not reach the version'))).toEqual([])
   })
 
   it("a get returns another client's write at once by default, on every replica", { timeout: 120_000 }, async () => {
