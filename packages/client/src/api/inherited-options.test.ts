@@ -175,8 +175,8 @@ describe('a method of a class as an option', () => {
     await maps(kube).create(OBJECT)
     const [a, b] = [new Tenant('a'), new Tenant('b')]
     const seen = []
-    for (const tenant of [a, a, b]) seen.push((await cache.of(maps(kube), tenant).get('a')).tenant)
-    expect(seen).toEqual(['a', 'a', 'b'])
+    for (const tenant of [a, a, b]) seen.push(await cache.of(maps(kube), tenant).get('a'))
+    expect(seen).toMatchObject([{ tenant: 'a' }, { tenant: 'a' }, { tenant: 'b' }])
     expect(server.journal.entries({ verb: 'watch' })).toHaveLength(2)
   })
 
