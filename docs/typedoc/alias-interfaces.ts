@@ -6,6 +6,7 @@
  *
  * @module alias-interfaces
  */
+import type * as types from '../../packages/client/src/protocol/kube-types.ts'
 import type * as pods from '../../packages/client/src/workloads/pod-request.ts'
 import type * as react from '../../packages/client/src/integrations/react/react.ts'
 import type * as world from '../../packages/mock-server/src/explore/world/world.ts'
@@ -15,6 +16,9 @@ export type LiveConnection = react.LiveConnection
 
 /** @interface */
 export type PodResource = pods.PodResource
+
+/** @interface */
+export type Stored = types.Stored<unknown>
 
 /** @interface */
 export type WorldOptions = world.WorldOptions
