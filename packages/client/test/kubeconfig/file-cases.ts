@@ -74,7 +74,14 @@ export function fileCases(setup: Setup): Cases {
     'a missing cluster': { context: { cluster: 'gone' }, expected: { error: /cluster "gone"/ } },
     'no server': { cluster: { server: '' }, expected: { error: /no "server"/ } },
     'invalid YAML': { files: { config: 'token: secret\n a: [' }, expected: { error: /^(?!.*secret).*line 1/ } },
-    'a repeated name': { ...accepts(`${yaml()}- { name: main, context: { cluster: gone } }\n`), kubectl: REJECTED },
+    'a repeated name': {
+      files: { config: `${yaml()}- { name: main, context: { cluster: gone } }\n` },
+      expected: { error: /duplicate name "main"/ },
+    },
+    'a repeated name of an unused context': {
+      ...accepts(`${yaml()}- { name: x, context: { cluster: a } }\n- { name: x, context: { cluster: b } }\n`),
+      kubectl: REJECTED,
+    },
     'a number as a token': { user: { token: 123 }, expected: { authorization: 'Bearer 123' }, kubectl: REJECTED },
   }
 }
