@@ -71,7 +71,6 @@ export function userCases({ certificates: { alice, bob }, ports }: Setup): Cases
     'a placeholder as the key': {
       user: { ...bobData, 'client-key-data': 'DATA+OMITTED' },
       expected: { error: /"client-key-data" is a placeholder/ },
-      limits: { deno: REJECTED },
     },
     'a key instead of its path': {
       user: { 'client-certificate-data': btoa(bob.cert), 'client-key': btoa(bob.key) },

@@ -1,4 +1,5 @@
 // Node's network modules are default imports, so that interceptors that patch them later take effect.
+import { createPrivateKey } from 'node:crypto'
 import { once } from 'node:events'
 import http, { type IncomingMessage } from 'node:http'
 import net, { type LookupFunction, type Socket } from 'node:net'
@@ -104,6 +105,9 @@ async function connectTls(
   }
   // Create the TLS context before connecting, so that an invalid key is reported even if the server is down.
   settings.secureContext ??= tls.createSecureContext(settings)
+  // Deno ignores an invalid key, and would connect anonymously.
+  const { key, passphrase } = settings
+  if (key?.length && !Array.isArray(key)) createPrivateKey({ key, passphrase })
   const socket = startTls(tunnel ?? (await connectTcp(url, signal, options)), settings)
   return establish(socket, once(socket, 'secureConnect'), 'the TLS handshake', HANDSHAKE_TIMEOUT_MS, signal)
 }
