@@ -3,7 +3,14 @@ import { basename, join } from 'node:path'
 import { dependenciesOf, extractRelease, install, mustRun, writeFiles, type Versions } from './release-files.ts'
 
 /** The paths to copy from a release. The packages' code is left out, so imports can only resolve to the tarballs. */
-const SAMPLE_PATHS = ['examples', 'scripts', 'docs/*.md', 'README.md', 'packages/*/README.md']
+const SAMPLE_PATHS = [
+  'examples',
+  'scripts',
+  'docs/*.md',
+  'README.md',
+  'packages/*/README.md',
+  'test/guides/samples.slow.test.ts',
+]
 const CONFIG_PATHS = ['package.json', 'tsconfig.base.json', 'vitest.config.ts']
 const TEST_PATHS = ['test/setup', 'test/support']
 
