@@ -31,8 +31,6 @@ export function build(program: Program): string {
   const set = Object.entries(versions).map(([name, value]) => `-X k8s.io/component-base/version.${name}=${value}`)
   execFileSync('go', ['build', '-ldflags', `-s -w ${set.join(' ')}`, '-o', path, `./${PACKAGES[program]}`], {
     cwd: goModule,
-    // Go 1.27's encoding/json words its errors differently from the one that this Kubernetes version is released with.
-    env: { ...process.env, GOEXPERIMENT: 'nojsonv2' },
     stdio: ['ignore', 'inherit', 'inherit'],
   })
   return path

@@ -157,7 +157,9 @@ func unnamed(t reflect.Type) reflect.Type {
 
 // fullName is the name that OpenAPI gives a type, without its prefix: api.core.v1.Pod.
 func fullName(t reflect.Type) string {
-	return strings.NewReplacer("k8s.io/", "", "/", ".").Replace(t.PkgPath()) + "." + t.Name()
+	// The CRD types have their own module, but keep the OpenAPI names of the one that they came from.
+	pkg := strings.Replace(t.PkgPath(), "k8s.io/apiextensions-api/", "k8s.io/apiextensions-apiserver/", 1)
+	return strings.NewReplacer("k8s.io/", "", "/", ".").Replace(pkg) + "." + t.Name()
 }
 
 // shortName is a type's group and name: core.Pod, meta.ObjectMeta.
