@@ -9,8 +9,11 @@ export const repository: string = fileURLToPath(new URL('../../..', import.meta.
 /** The folder of the Go module from which kube-apiserver and the oracle's other programs are built. */
 export const goModule: string = fileURLToPath(new URL('../../conformance/oracle/server', import.meta.url))
 
-/** The Kubernetes version that go.mod requires, such as `v1.37.2`. */
+/** The Kubernetes version that go.mod requires, such as `v1.38.0`. */
 export const kubernetesVersion: string = versionOf('k8s.io/kubernetes')
+
+/** The `emulatedVersion` with which the mock server matches the oracle, such as `1.38`. The default is one behind it. */
+export const oracleVersion: string = kubernetesVersion.slice(1).split('.', 2).join('.')
 
 const cache = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'freshread')
 

@@ -7,6 +7,9 @@ const { KUBE_API: api, KUBE_CONTROL: lagProxy } = process.env
 /** Set by `pnpm suite real-client`, which runs the behaviour suite against a kube-apiserver that it has started. */
 export const usesRealServer: boolean = process.env['FRESHREAD_REAL_BEHAVIOURS'] === '1'
 
+/** The version of that server, such as `1.38`. */
+export const realVersion: string | undefined = process.env['KUBE_VERSION']
+
 /** A real server's time cannot be stepped, so `step` only yields while real timers run. */
 export class RealTimeClock extends FakeClock {
   override now(): number {

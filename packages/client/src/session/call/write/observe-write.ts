@@ -1,4 +1,5 @@
 import { jsonOf } from '../../../lib/platform.ts'
+import { fieldsOf } from '../../../lib/thrown.ts'
 import { resourceKey } from '../../../protocol/cluster.ts'
 import type { Status } from '../../../protocol/kube-types.ts'
 import { type RequestInfo, isUnstoredSubresource } from '../../../protocol/request-path.ts'
@@ -37,16 +38,20 @@ export function observeWrite(
   const { resource } = tracker.scopes.resolve(call.address)
   if (outcome.kind === 'ok') resource.health.latencyMs = time.now - baseline.sentAt.monotonic
 
-  const hasResult = outcome.kind === 'ok' && returnsVersion(request)
-  const metadata = (hasResult && metadataOf(body)) || {}
+  // From 1.38, the Status of an eviction or a binding has the pod's version, but not its state.
+  const mayHaveVersion = outcome.kind === 'ok' && request.verb !== 'deletecollection'
+  const hasResult = mayHaveVersion && !isEvictionOrBinding(request)
+  const metadata = (mayHaveVersion && metadataOf(body)) || {}
   const version = isComparable(metadata.resourceVersion) ? metadata.resourceVersion : undefined
   // Record nothing if the kind is not stored, as with a TokenReview, or if its versions cannot be ordered.
   if (hasResult && !version && body && request.verb !== 'delete' && !isFinalized(body)) return
-  const address = version ? addressIn(request, metadata) : writtenAddress(call)
+  const address = version && hasResult ? addressIn(request, metadata) : writtenAddress(call)
   const state = hasResult ? stateAfter(request, attempt) : CHANGED
-  if (version) tracker.recordWrite(request, metadata, baseline, isEffective(call, status, metadata))
-  // Before 1.38, removing the last finalizer returns the version from before the deletion.
-  const resourceVersion = version && (request.verb === 'delete' || !isFinalized(body)) ? version : ''
+  const written = { ...request, resource: address.resource, name: address.name ?? '' }
+  if (version) tracker.recordWrite(written, metadata, baseline, hasResult && isEffective(call, status, metadata))
+  // Before 1.38, removing the last finalizer returns the version from before the deletion, which equals the precondition.
+  const isCurrent = request.verb === 'delete' || !isFinalized(body) || isOlder(requiredVersion(call), version)
+  const resourceVersion = version && isCurrent ? version : ''
   if (!resourceVersion) tracker.recordChange(address)
   tracker.recordResponse(address, state, { baseline, isWrite: true, objects: [body] })
   events.emit('write', { request, resourceVersion })
@@ -64,10 +69,8 @@ function stateAfter(request: RequestInfo, { status, body, baseline }: Attempt<un
   return { kind: 'gone', uid: typeof uid === 'string' ? uid : undefined, lastVersion }
 }
 
-/** Whether a write's response has the version of its change. Evictions, bindings and collection deletes do not. */
-function returnsVersion({ verb, group, resource, subresource }: RequestInfo): boolean {
-  if (verb === 'deletecollection') return false
-  return group !== '' || !['eviction', 'binding', 'bindings'].includes(subresource || resource)
+function isEvictionOrBinding({ group, resource, subresource }: RequestInfo): boolean {
+  return group === '' && ['eviction', 'binding', 'bindings'].includes(subresource || resource)
 }
 
 /** Whether a successful write certainly created the version that it returned. */
@@ -76,6 +79,13 @@ function isEffective({ request, exchange }: Call<AdapterResponse>, status: numbe
   // Deleting an object that is already terminating changes nothing.
   if (request.verb === 'delete') return !returned.deletionTimestamp
   return isOlder(preconditionOf(exchange.body), returned.resourceVersion)
+}
+
+/** The version that a write requires of the object, which a JSON patch sets or tests. */
+function requiredVersion({ exchange: { body } }: Call<AdapterResponse>): unknown {
+  const patch = jsonOf(body)
+  if (!Array.isArray(patch)) return preconditionOf(body)
+  return patch.map(fieldsOf).findLast(({ op, path }) => op !== 'remove' && path === '/metadata/resourceVersion')?.value
 }
 
 /** Whether a terminating object has no finalizers or grace period left, which means that the server has removed it. */
