@@ -27,6 +27,7 @@ const SUBRESOURCE_KINDS = ['api.authentication.v1.TokenRequest']
 /** The TypeScript names that do not follow from the Go name, by Go type ID. */
 const TYPE_NAMES: Readonly<Record<string, string>> = {
   'api.authentication.v1.TokenRequest': 'ServiceAccountTokenRequest',
+  'api.scheduling.v1.WorkloadTopologyConstraint': 'TopologyConstraint',
 }
 
 /** Fields that OpenAPI calls required, but that validation allows to be empty. */
@@ -37,6 +38,12 @@ const NOT_ENFORCED: ReadonlySet<string> = new Set([
   'LimitRangeSpec.limits',
   'PodFailurePolicy.rules',
 ])
+
+/**
+ * Optional fields that the server sends while a feature gate is off, in a type that replaced a released one. They stay
+ * required in the TypeScript types.
+ */
+const STILL_SENT: ReadonlySet<string> = new Set(['CounterRequirement.value'])
 
 export interface Documented {
   readonly description?: string | undefined
@@ -94,8 +101,15 @@ export const UPSTREAM: Upstream = {
   definitions: (await published()).v2['definitions'] as Upstream['definitions'],
 }
 
-/** @param releasedNames these types keep their names, even if Kubernetes adds or removes a namesake */
-export function modelOf({ resources, subresourceKinds, schemas, definitions }: Upstream, releasedNames: Names): Model {
+/**
+ * @param releasedNames these types keep their names, even if Kubernetes adds or removes a namesake
+ * @param released the released schemas by name, which decide which fields of a released type are required
+ */
+export function modelOf(
+  { resources, subresourceKinds, schemas, definitions }: Upstream,
+  releasedNames: Names,
+  released: Readonly<Record<string, Schema>>,
+): Model {
   const kinds = resources.map(({ type }) => type)
   const resourceParts = reachableTypes(kinds)
   const types = reachableTypes([...kinds, ...subresourceKinds])
@@ -115,11 +129,11 @@ export function modelOf({ resources, subresourceKinds, schemas, definitions }: U
     const required = [...type.fields.values()].filter((field) => isRequired(name, field, openApi))
     return { type, name, openApi, required: required.map((field) => field.name) }
   })
-  const describe = ({ id, fields }: GoType, required: readonly string[]): Struct => {
+  const describe = ({ id, fields }: GoType, struct: string, required: readonly string[]): Struct => {
     const { description, properties } = definitions[`io.k8s.${id}`] ?? {}
     const entries = [...fields].map(([name, field]): [string, Field] => {
       const unset = isNullWhenUnset(field) ? 'nullable' : 'optional'
-      const presence = required.includes(name) ? 'required' : unset
+      const presence = isRequiredInType(struct, field, required, released[struct]) ? 'required' : unset
       return [name, { type: printType(field.type, names), presence, description: properties?.[name]?.description }]
     })
     return { id, description, fields: Object.fromEntries(entries) }
@@ -128,7 +142,7 @@ export function modelOf({ resources, subresourceKinds, schemas, definitions }: U
     resources: Object.fromEntries(
       resources.map((one) => [`${one.apiVersion}/${one.kind}`, { ...one, type: names.get(one.type.id)! }]),
     ),
-    structs: Object.fromEntries(structs.map(({ name, type, required }) => [name, describe(type, required)])),
+    structs: Object.fromEntries(structs.map(({ name, type, required }) => [name, describe(type, name, required)])),
     // Exclude the apiextensions types, because they are recursive and a CRD's schema cannot be.
     schemas: embeddableSchemas(
       structs.filter(({ type }) => resourceParts.includes(type) && !type.id.startsWith('apiextensions')),
@@ -206,6 +220,22 @@ function isRequired(struct: string, field: GoField, { required = [] }: Schema): 
   // OpenAPI calls the type and status of some conditions optional, but the server always sends them.
   const isConditionKey = struct.endsWith('Condition') && ['type', 'status'].includes(field.name) && !field.omitEmpty
   return isEnforced || isConditionKey
+}
+
+/**
+ * Reads and writes share a type, so a change in either direction would break programs. A released type therefore gains
+ * no required field, and loses one only if the server can now omit it.
+ */
+function isRequiredInType(
+  struct: string,
+  field: GoField,
+  required: readonly string[],
+  released: Schema | undefined,
+): boolean {
+  if (STILL_SENT.has(`${struct}.${field.name}`)) return true
+  if (released === undefined) return required.includes(field.name)
+  const isAlwaysSent = !field.omitZero && (!field.omitEmpty || field.type.kind === 'struct')
+  return (released.required ?? []).includes(field.name) && (isAlwaysSent || required.includes(field.name))
 }
 
 function isNullWhenUnset({ type, omitEmpty, omitZero }: GoField): boolean {

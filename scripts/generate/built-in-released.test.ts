@@ -67,9 +67,10 @@ describe('after Kubernetes changes its schema', () => {
   const old = generate([], before).schemas
   const { code, schemas } = generate([before], after)
 
-  test('the types follow it', () => {
-    expect(code).toContain('type Port = { message?: string reason: string protocol: string }')
-    expect(code).toContain('type Pod = { ports?: Port[] beta: Beta byReason?: Port[] }')
+  test('the types follow it, but a released type gains no required field', () => {
+    expect(code).toContain('type Port = { message?: string reason?: string protocol?: string }')
+    expect(code).toContain('type Pod = { ports?: Port[] beta?: Beta byReason?: Port[] }')
+    expect(code).toContain('type Beta = { name: string }')
     expect(code).not.toMatch(/type Alpha|v1\/Trial/)
   })
 
@@ -106,6 +107,13 @@ describe('after Kubernetes changes its schema', () => {
   test('later releases generate the same files', () => {
     expect(generate([before, after, after], after).code).toBe(code)
   })
+})
+
+test('a released field stays required in the types while the server always sends it', () => {
+  const message = { name: 'message', type: string, omitEmpty: false, omitZero: false, errorPath: 'message' }
+  const kinds = [{ ...struct('Note', {}), fields: new Map([['message', message]]) }]
+  const { code } = generate([upstream(kinds, { Note: { required: ['message'] } })], upstream(kinds))
+  expect(code).toContain('type Note = { message: string }')
 })
 
 test('a later release adds to the schemas that are kept', () => {

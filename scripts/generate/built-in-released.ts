@@ -24,7 +24,7 @@ export function compatibleModel(
 ): Model {
   const recorded = JSON.parse(record) as Table<Recorded>
   const released = mapValues(recorded, ({ schema }) => schema)
-  const current = modelOf(upstream, new Map(Object.entries(recorded).map(([name, { id }]) => [id, name])))
+  const current = modelOf(upstream, new Map(Object.entries(recorded).map(([name, { id }]) => [id, name])), released)
   const schemas = mapValues(current.schemas, (schema, name) => keepProperties(schema, released[name]))
   return { ...current, schemas: withValidListKeys({ ...schemas, ...without(released, schemas) }) }
 }

@@ -187,6 +187,11 @@ type EphemeralVolumeSourceInput = Omit<k8s.EphemeralVolumeSource, 'volumeClaimTe
   volumeClaimTemplate?: PersistentVolumeClaimTemplateInput
 }
 
+type ExtraNodeAllocatableResourceInput = Omit<k8s.ExtraNodeAllocatableResource, 'requests' | 'limits'> & {
+  requests?: Record<string, number | string>
+  limits: Record<string, number | string>
+}
+
 type LimitRangeInput = Omit<k8s.LimitRange, 'spec'> & {
   spec?: LimitRangeSpecInput
 }
@@ -205,20 +210,6 @@ type LimitRangeSpecInput = Omit<k8s.LimitRangeSpec, 'limits'> & {
 
 type NodeInput = Omit<k8s.Node, 'status'> & {
   status?: NodeStatusInput
-}
-
-type NodeAllocatableMappedResourcesInput = Omit<k8s.NodeAllocatableMappedResources, 'quantity'> & {
-  quantity: number | string
-}
-
-type NodeAllocatableOverheadResourcesInput = Omit<k8s.NodeAllocatableOverheadResources, 'perPod' | 'perContainer'> & {
-  perPod?: number | string
-  perContainer?: number | string
-}
-
-type NodeAllocatableResourceClaimStatusInput = Omit<k8s.NodeAllocatableResourceClaimStatus, 'mapping' | 'overhead'> & {
-  mapping?: NodeAllocatableMappedResourcesInput[]
-  overhead?: NodeAllocatableOverheadResourcesInput[]
 }
 
 type NodeStatusInput = Omit<k8s.NodeStatus, 'capacity' | 'allocatable'> & {
@@ -266,13 +257,13 @@ type PodSpecInput = Omit<k8s.PodSpec, 'volumes' | 'initContainers' | 'containers
   resources?: ResourceRequirementsInput
 }
 
-type PodStatusInput = Omit<k8s.PodStatus, 'initContainerStatuses' | 'containerStatuses' | 'ephemeralContainerStatuses' | 'allocatedResources' | 'resources' | 'nodeAllocatableResourceClaimStatuses'> & {
+type PodStatusInput = Omit<k8s.PodStatus, 'initContainerStatuses' | 'containerStatuses' | 'ephemeralContainerStatuses' | 'allocatedResources' | 'resources' | 'extraNodeAllocatableResources'> & {
   initContainerStatuses?: ContainerStatusInput[]
   containerStatuses?: ContainerStatusInput[]
   ephemeralContainerStatuses?: ContainerStatusInput[]
   allocatedResources?: Record<string, number | string>
   resources?: ResourceRequirementsInput
-  nodeAllocatableResourceClaimStatuses?: NodeAllocatableResourceClaimStatusInput[]
+  extraNodeAllocatableResources?: ExtraNodeAllocatableResourceInput[]
 }
 
 type PodTemplateInput = Omit<k8s.PodTemplate, 'template'> & {
@@ -362,12 +353,21 @@ type CapacityRequirementsInput = Omit<k8s.CapacityRequirements, 'requests'> & {
   requests?: Record<string, number | string>
 }
 
-type CounterInput = Omit<k8s.Counter, 'value'> & {
+type CounterInput = Omit<k8s.Counter, 'value' | 'consumptionPolicy'> & {
+  value: number | string
+  consumptionPolicy?: CapacityRequestPolicyInput
+}
+
+type CounterRequirementInput = Omit<k8s.CounterRequirement, 'value'> & {
   value: number | string
 }
 
 type CounterSetInput = Omit<k8s.CounterSet, 'counters'> & {
   counters: Record<string, CounterInput>
+}
+
+type CounterSetConsumptionInput = Omit<k8s.CounterSetConsumption, 'counters'> & {
+  counters: Record<string, number | string>
 }
 
 type DeviceInput = Omit<k8s.Device, 'capacity' | 'consumesCounters' | 'nodeAllocatableResources'> & {
@@ -389,8 +389,16 @@ type DeviceClaimInput = Omit<k8s.DeviceClaim, 'requests'> & {
   requests?: DeviceRequestInput[] | null
 }
 
+type DeviceClassInput = Omit<k8s.DeviceClass, 'spec'> & {
+  spec?: DeviceClassSpecInput
+}
+
+type DeviceClassSpecInput = Omit<k8s.DeviceClassSpec, 'extendedResourceRequest'> & {
+  extendedResourceRequest?: ExtendedResourceRequestInput
+}
+
 type DeviceCounterConsumptionInput = Omit<k8s.DeviceCounterConsumption, 'counters'> & {
-  counters: Record<string, CounterInput>
+  counters: Record<string, CounterRequirementInput>
 }
 
 type DeviceRequestInput = Omit<k8s.DeviceRequest, 'exactly' | 'firstAvailable'> & {
@@ -398,8 +406,9 @@ type DeviceRequestInput = Omit<k8s.DeviceRequest, 'exactly' | 'firstAvailable'> 
   firstAvailable?: DeviceSubRequestInput[]
 }
 
-type DeviceRequestAllocationResultInput = Omit<k8s.DeviceRequestAllocationResult, 'consumedCapacity'> & {
+type DeviceRequestAllocationResultInput = Omit<k8s.DeviceRequestAllocationResult, 'consumedCapacity' | 'consumedCounters'> & {
   consumedCapacity?: Record<string, number | string>
+  consumedCounters?: CounterSetConsumptionInput[]
 }
 
 type DeviceSubRequestInput = Omit<k8s.DeviceSubRequest, 'capacity'> & {
@@ -407,6 +416,10 @@ type DeviceSubRequestInput = Omit<k8s.DeviceSubRequest, 'capacity'> & {
 }
 
 type ExactDeviceRequestInput = Omit<k8s.ExactDeviceRequest, 'capacity'> & {
+  capacity?: CapacityRequirementsInput
+}
+
+type ExtendedResourceRequestInput = Omit<k8s.ExtendedResourceRequest, 'capacity'> & {
   capacity?: CapacityRequirementsInput
 }
 
@@ -491,6 +504,7 @@ export type BuiltInInputs =
   | [object: k8s.CSIStorageCapacity, input: CSIStorageCapacityInput]
   | [object: k8s.VolumeAttachment, input: VolumeAttachmentInput]
   | [object: k8s.RuntimeClass, input: RuntimeClassInput]
+  | [object: k8s.DeviceClass, input: DeviceClassInput]
   | [object: k8s.ResourceClaim, input: ResourceClaimInput]
   | [object: k8s.ResourceClaimTemplate, input: ResourceClaimTemplateInput]
   | [object: k8s.ResourceSlice, input: ResourceSliceInput]

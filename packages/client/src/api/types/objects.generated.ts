@@ -868,11 +868,11 @@ export type ControllerRevision = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Data is the serialized representation of the state. */
+  /** data is the serialized representation of the state. */
   data: unknown
-  /** Revision indicates the revision of the state represented by Data. */
+  /** revision indicates the revision of the state represented by Data. */
   revision?: number
 }
 
@@ -882,77 +882,77 @@ export type DaemonSet = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** The desired behavior of this daemon set. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec defines the desired behavior of this daemon set. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec: DaemonSetSpec
-  /** The current status of this daemon set. This data may be out of date by some window of time. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the current status of this daemon set. This data may be out of date by some window of time. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: DaemonSetStatus
 }
 
 /** DaemonSetCondition describes the state of a DaemonSet at a certain point. */
 export type DaemonSetCondition = {
-  /** Type of DaemonSet condition. */
+  /** type of DaemonSet condition. */
   type: string
-  /** Status of the condition, one of True, False, Unknown. */
+  /** status of the condition, one of True, False, Unknown. */
   status: string
-  /** Last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** The reason for the condition's last transition. */
+  /** reason for the condition's last transition. */
   reason?: string
-  /** A human readable message indicating details about the transition. */
+  /** message is a human readable string indicating details about the transition. */
   message?: string
 }
 
 /** DaemonSetSpec is the specification of a daemon set. */
 export type DaemonSetSpec = {
-  /** A label query over pods that are managed by the daemon set. Must match in order to be controlled. It must match the pod template's labels. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors */
+  /** selector is the label query to identify pods that are managed by the daemon set. Must match in order to be controlled. It must match the pod template's labels. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors */
   selector: LabelSelector
-  /** An object that describes the pod that will be created. The DaemonSet will create exactly one copy of this pod on every node that matches the template's node selector (or on every node if no node selector is specified). The only allowed template.spec.restartPolicy value is "Always". More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#pod-template */
+  /** template describes the pod that will be created. The DaemonSet will create exactly one copy of this pod on every node that matches the template's node selector (or on every node if no node selector is specified). The only allowed template.spec.restartPolicy value is "Always". More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#pod-template */
   template: PodTemplateSpec
-  /** An update strategy to replace existing DaemonSet pods with new pods. */
+  /** updateStrategy to replace existing DaemonSet pods with new pods. */
   updateStrategy?: DaemonSetUpdateStrategy
-  /** The minimum number of seconds for which a newly created DaemonSet pod should be ready without any of its container crashing, for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready). */
+  /** minReadySeconds is the minimum number of seconds for which a newly created DaemonSet pod should be ready without any of its container crashing, for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready). */
   minReadySeconds?: number
-  /** The number of old history to retain to allow rollback. This is a pointer to distinguish between explicit zero and not specified. Defaults to 10. */
+  /** revisionHistoryLimit is the maximum number of old revisions to retain to allow rollback. This is a pointer to distinguish between explicit zero and not specified. Defaults to 10. */
   revisionHistoryLimit?: number
 }
 
 /** DaemonSetStatus represents the current status of a daemon set. */
 export type DaemonSetStatus = {
-  /** The number of nodes that are running at least 1 daemon pod and are supposed to run the daemon pod. More info: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/ */
+  /** currentNumberScheduled is the number of nodes that are running at least 1 daemon pod and are supposed to run the daemon pod. More info: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/ */
   currentNumberScheduled: number
-  /** The number of nodes that are running the daemon pod, but are not supposed to run the daemon pod. More info: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/ */
+  /** numberMisscheduled is the number of nodes that are running the daemon pod, but are not supposed to run the daemon pod. More info: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/ */
   numberMisscheduled: number
-  /** The total number of nodes that should be running the daemon pod (including nodes correctly running the daemon pod). More info: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/ */
+  /** desiredNumberScheduled is the total number of nodes that should be running the daemon pod (including nodes correctly running the daemon pod). More info: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/ */
   desiredNumberScheduled: number
   /** numberReady is the number of nodes that should be running the daemon pod and have one or more of the daemon pod running with a Ready Condition. */
   numberReady: number
-  /** The most recent generation observed by the daemon set controller. */
+  /** observedGeneration is the most recent generation observed by the daemon set controller. */
   observedGeneration?: number
-  /** The total number of nodes that are running updated daemon pod */
+  /** updatedNumberScheduled is the total number of nodes that are running updated daemon pod. */
   updatedNumberScheduled?: number
-  /** The number of nodes that should be running the daemon pod and have one or more of the daemon pod running and available (ready for at least spec.minReadySeconds) */
+  /** numberAvailable is the number of nodes that should be running the daemon pod and have one or more of the daemon pod running and available (ready for at least spec.minReadySeconds). */
   numberAvailable?: number
-  /** The number of nodes that should be running the daemon pod and have none of the daemon pod running and available (ready for at least spec.minReadySeconds) */
+  /** numberUnavailable is the number of nodes that should be running the daemon pod and have none of the daemon pod running and available (ready for at least spec.minReadySeconds). */
   numberUnavailable?: number
-  /** Count of hash collisions for the DaemonSet. The DaemonSet controller uses this field as a collision avoidance mechanism when it needs to create the name for the newest ControllerRevision. */
+  /** collisionCount is the number of hash collisions for the DaemonSet. The DaemonSet controller uses this field as a collision avoidance mechanism when it needs to create the name for the newest ControllerRevision. */
   collisionCount?: number
-  /** Represents the latest available observations of a DaemonSet's current state. */
+  /** conditions lists the latest available observations of a DaemonSet's current state. */
   conditions?: DaemonSetCondition[]
 }
 
 /** DaemonSetUpdateStrategy is a struct used to control the update strategy for a DaemonSet. */
 export type DaemonSetUpdateStrategy = {
   /**
-   * Type of daemon set update. Can be "RollingUpdate" or "OnDelete". Default is RollingUpdate.
+   * type of daemon set update. Can be "RollingUpdate" or "OnDelete". Default is RollingUpdate.
    *
    * Possible enum values:
    *  - `"OnDelete"` Replace the old daemons only when it's killed
    *  - `"RollingUpdate"` Replace the old daemons by new ones using rolling update i.e replace them on each node one after the other.
    */
   type?: string
-  /** Rolling update config params. Present only if type = "RollingUpdate". */
+  /** rollingUpdate config params. Present only if type = "RollingUpdate". */
   rollingUpdate?: RollingUpdateDaemonSet
 }
 
@@ -962,87 +962,105 @@ export type Deployment = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Specification of the desired behavior of the Deployment. */
+  /** spec defines the desired behavior of the Deployment. */
   spec: DeploymentSpec
-  /** Most recently observed status of the Deployment. */
+  /** status is the most recently observed status of the Deployment. */
   status?: DeploymentStatus
 }
 
 /** DeploymentCondition describes the state of a deployment at a certain point. */
 export type DeploymentCondition = {
-  /** Type of deployment condition. */
+  /** type of deployment condition. */
   type: string
-  /** Status of the condition, one of True, False, Unknown. */
+  /** status of the condition, one of True, False, Unknown. */
   status: string
-  /** The last time this condition was updated. */
+  /** lastUpdateTime is the last time this condition was updated. */
   lastUpdateTime?: string | null
-  /** Last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** The reason for the condition's last transition. */
+  /** reason for the condition's last transition. */
   reason?: string
-  /** A human readable message indicating details about the transition. */
+  /** message is a human readable string indicating details about the transition. */
   message?: string
+}
+
+/** DeploymentSchedulingConfiguration composes the reusable scheduling building blocks from scheduling.k8s.io for use on a Deployment. */
+export type DeploymentSchedulingConfiguration = {
+  /** schedulingPolicy defines the scheduling policy for this Deployment. If spec.scheduling.schedulingPolicy is omitted, the Basic policy is used. Otherwise, exactly one of Basic or Gang must be set. For Gang, minCount may be omitted to derive it from replicas. */
+  schedulingPolicy?: WorkloadPodGroupSchedulingPolicy
+  /** schedulingConstraints defines optional scheduling constraints (e.g. topology) for the Deployment's pods. */
+  schedulingConstraints?: WorkloadPodGroupSchedulingConstraints
+  /** disruptionMode defines the mode in which the Deployment's pods can be disrupted. One of Single or All. If omitted, standard per-pod disruption behavior is used. The All mode requires a gang schedulingPolicy. disruptionMode affects scheduler preemption only. It does not affect eviction or PodDisruptionBudgets. */
+  disruptionMode?: WorkloadPodGroupDisruptionMode
+  /** resourceClaims defines which ResourceClaims may be shared among Pods in the Deployment. Pods consume the devices allocated to a PodGroup's claim by defining a claim in its own Spec.ResourceClaims that matches the PodGroup's claim exactly. The claim must have the same name and refer to the same ResourceClaim or ResourceClaimTemplate. At most 4 claims may be set, matching the limit on the resulting PodGroup. */
+  resourceClaims?: WorkloadPodGroupResourceClaim[]
 }
 
 /** DeploymentSpec is the specification of the desired behavior of the Deployment. */
 export type DeploymentSpec = {
-  /** Number of desired pods. This is a pointer to distinguish between explicit zero and not specified. Defaults to 1. */
+  /** replicas is the desired number of pods. This is a pointer to distinguish between explicit zero and not specified. Defaults to 1. */
   replicas?: number
-  /** Label selector for pods. Existing ReplicaSets whose pods are selected by this will be the ones affected by this deployment. It must match the pod template's labels. */
+  /** selector is a label selector for pods. Existing ReplicaSets whose pods are selected by this will be the ones affected by this deployment. It must match the pod template's labels. */
   selector: LabelSelector
-  /** Template describes the pods that will be created. The only allowed template.spec.restartPolicy value is "Always". */
+  /** template describes the pods that will be created. The only allowed template.spec.restartPolicy value is "Always". */
   template: PodTemplateSpec
-  /** The deployment strategy to use to replace existing pods with new ones. */
+  /** strategy to use to replace existing Deployment pods with new ones. */
   strategy?: DeploymentStrategy
-  /** Minimum number of seconds for which a newly created pod should be ready without any of its container crashing, for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready) */
+  /** minReadySeconds is the minimum number of seconds for which a newly created pod should be ready without any of its container crashing, for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready). */
   minReadySeconds?: number
-  /** The number of old ReplicaSets to retain to allow rollback. This is a pointer to distinguish between explicit zero and not specified. Defaults to 10. */
+  /** revisionHistoryLimit is the maximum number of old ReplicaSets to retain to allow rollback. This is a pointer to distinguish between explicit zero and not specified. Defaults to 10. */
   revisionHistoryLimit?: number
-  /** Indicates that the deployment is paused. */
+  /** paused indicates that the deployment is paused. */
   paused?: boolean
-  /** The maximum time in seconds for a deployment to make progress before it is considered to be failed. The deployment controller will continue to process failed deployments and a condition with a ProgressDeadlineExceeded reason will be surfaced in the deployment status. Note that progress will not be estimated during the time a deployment is paused. Defaults to 600s. */
+  /** progressDeadlineSeconds is the maximum time in seconds for a deployment to make progress before it is considered to be failed. The deployment controller will continue to process failed deployments and a condition with a ProgressDeadlineExceeded reason will be surfaced in the deployment status. Note that progress will not be estimated during the time a deployment is paused. Defaults to 600s. */
   progressDeadlineSeconds?: number
+  /**
+   * scheduling defines the Workload-aware Scheduling configuration for this Deployment. When set, it specifies the scheduling policy (basic or gang), topology constraints, disruption mode, and shared resource claims. When spec.scheduling is omitted, no Workload or PodGroup is created and the Deployment uses standard pod-by-pod scheduling. This field is gated by the WorkloadWithDeployment feature gate. Once set, this field is immutable except for schedulingPolicy.gang.minCount.
+   *
+   * - The scheduling field can only be set when the Deployment is created. - A gang schedulingPolicy requires strategy.type Recreate. - When schedulingPolicy.gang.minCount is set, replicas must be 0 or at least minCount. - template.spec.schedulingGroup must be unset.
+   */
+  scheduling?: DeploymentSchedulingConfiguration
 }
 
 /** DeploymentStatus is the most recently observed status of the Deployment. */
 export type DeploymentStatus = {
-  /** The generation observed by the deployment controller. */
+  /** observedGeneration is the generation observed by the deployment controller. */
   observedGeneration?: number
-  /** Total number of non-terminating pods targeted by this deployment (their labels match the selector). */
+  /** replicas is the total number of non-terminating pods targeted by this deployment (their labels match the selector). */
   replicas?: number
-  /** Total number of non-terminating pods targeted by this deployment that have the desired template spec. */
+  /** updatedReplicas is total number of non-terminating pods targeted by this deployment that have the desired template spec. */
   updatedReplicas?: number
-  /** Total number of non-terminating pods targeted by this Deployment with a Ready Condition. */
+  /** readyReplicas is the total number of non-terminating pods targeted by this Deployment with a Ready Condition. */
   readyReplicas?: number
-  /** Total number of available non-terminating pods (ready for at least minReadySeconds) targeted by this deployment. */
+  /** availableReplicas is the total number of available non-terminating pods (ready for at least minReadySeconds) targeted by this deployment. */
   availableReplicas?: number
-  /** Total number of unavailable pods targeted by this deployment. This is the total number of pods that are still required for the deployment to have 100% available capacity. They may either be pods that are running but not yet available or pods that still have not been created. */
+  /** unavailableReplicas is the total number of unavailable pods targeted by this deployment. This is the total number of pods that are still required for the deployment to have 100% available capacity. They may either be pods that are running but not yet available or pods that still have not been created. */
   unavailableReplicas?: number
   /**
-   * Total number of terminating pods targeted by this deployment. Terminating pods have a non-null .metadata.deletionTimestamp and have not yet reached the Failed or Succeeded .status.phase.
+   * terminatingReplicas is the number of terminating pods targeted by this deployment. Terminating pods have a non-null .metadata.deletionTimestamp and have not yet reached the Failed or Succeeded .status.phase.
    *
    * This is a beta field and requires enabling DeploymentReplicaSetTerminatingReplicas feature (enabled by default).
    */
   terminatingReplicas?: number
-  /** Represents the latest available observations of a deployment's current state. */
+  /** conditions lists the latest available observations of a deployment's current state. */
   conditions?: DeploymentCondition[]
-  /** Count of hash collisions for the Deployment. The Deployment controller uses this field as a collision avoidance mechanism when it needs to create the name for the newest ReplicaSet. */
+  /** collisionCount is the number of hash collisions for the Deployment. The Deployment controller uses this field as a collision avoidance mechanism when it needs to create the name for the newest ReplicaSet. */
   collisionCount?: number
 }
 
 /** DeploymentStrategy describes how to replace existing pods with new ones. */
 export type DeploymentStrategy = {
   /**
-   * Type of deployment. Can be "Recreate" or "RollingUpdate". Default is RollingUpdate.
+   * type of deployment. Can be "Recreate" or "RollingUpdate". Default is RollingUpdate.
    *
    * Possible enum values:
    *  - `"Recreate"` Kill all existing pods before creating new ones.
    *  - `"RollingUpdate"` Replace the old ReplicaSets by new one using rolling update i.e gradually scale down the old ReplicaSets and scale up the new one.
    */
   type?: string
-  /** Rolling update config params. Present only if DeploymentStrategyType = RollingUpdate. */
+  /** rollingUpdate config params. Present only if type = RollingUpdate. */
   rollingUpdate?: RollingUpdateDeployment
 }
 
@@ -1052,83 +1070,83 @@ export type ReplicaSet = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** If the Labels of a ReplicaSet are empty, they are defaulted to be the same as the Pod(s) that the ReplicaSet manages. Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object metadata. If the Labels of a ReplicaSet are empty, they are defaulted to be the same as the Pod(s) that the ReplicaSet manages. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Spec defines the specification of the desired behavior of the ReplicaSet. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec defines the specification of the desired behavior of the ReplicaSet. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec: ReplicaSetSpec
-  /** Status is the most recently observed status of the ReplicaSet. This data may be out of date by some window of time. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the most recently observed status of the ReplicaSet. This data may be out of date by some window of time. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: ReplicaSetStatus
 }
 
 /** ReplicaSetCondition describes the state of a replica set at a certain point. */
 export type ReplicaSetCondition = {
-  /** Type of replica set condition. */
+  /** type of replica set condition. */
   type: string
-  /** Status of the condition, one of True, False, Unknown. */
+  /** status of the condition, one of True, False, Unknown. */
   status: string
-  /** The last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** The reason for the condition's last transition. */
+  /** reason for the condition's last transition. */
   reason?: string
-  /** A human readable message indicating details about the transition. */
+  /** message is a human readable string indicating details about the transition. */
   message?: string
 }
 
 /** ReplicaSetSpec is the specification of a ReplicaSet. */
 export type ReplicaSetSpec = {
-  /** Replicas is the number of desired pods. This is a pointer to distinguish between explicit zero and unspecified. Defaults to 1. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset */
+  /** replicas is the number of desired pods. This is a pointer to distinguish between explicit zero and unspecified. Defaults to 1. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset */
   replicas?: number
-  /** Minimum number of seconds for which a newly created pod should be ready without any of its container crashing, for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready) */
+  /** minReadySeconds is the minimum number of seconds for which a newly created pod should be ready without any of its container crashing, for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready) */
   minReadySeconds?: number
-  /** Selector is a label query over pods that should match the replica count. Label keys and values that must match in order to be controlled by this replica set. It must match the pod template's labels. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors */
+  /** selector is a label query over pods that should match the replica count. Label keys and values that must match in order to be controlled by this replica set. It must match the pod template's labels. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors */
   selector: LabelSelector
-  /** Template is the object that describes the pod that will be created if insufficient replicas are detected. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#pod-template */
+  /** template is the object that describes the pod that will be created if insufficient replicas are detected. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#pod-template */
   template?: PodTemplateSpec
 }
 
 /** ReplicaSetStatus represents the current status of a ReplicaSet. */
 export type ReplicaSetStatus = {
-  /** Replicas is the most recently observed number of non-terminating pods. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset */
+  /** replicas is the most recently observed number of non-terminating pods. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset */
   replicas: number
-  /** The number of non-terminating pods that have labels matching the labels of the pod template of the replicaset. */
+  /** fullyLabeledReplicas is the number of non-terminating pods that have labels matching the labels of the pod template of the ReplicaSet. */
   fullyLabeledReplicas?: number
-  /** The number of non-terminating pods targeted by this ReplicaSet with a Ready Condition. */
+  /** readyReplicas is the number of non-terminating pods targeted by this ReplicaSet with a Ready Condition. */
   readyReplicas?: number
-  /** The number of available non-terminating pods (ready for at least minReadySeconds) for this replica set. */
+  /** availableReplicas is the number of available non-terminating pods (ready for at least minReadySeconds) for this ReplicaSet. */
   availableReplicas?: number
   /**
-   * The number of terminating pods for this replica set. Terminating pods have a non-null .metadata.deletionTimestamp and have not yet reached the Failed or Succeeded .status.phase.
+   * terminatingReplicas is the number of terminating pods for this ReplicaSet. Terminating pods have a non-null .metadata.deletionTimestamp and have not yet reached the Failed or Succeeded .status.phase.
    *
    * This is a beta field and requires enabling DeploymentReplicaSetTerminatingReplicas feature (enabled by default).
    */
   terminatingReplicas?: number
-  /** ObservedGeneration reflects the generation of the most recently observed ReplicaSet. */
+  /** observedGeneration reflects the generation of the most recently observed ReplicaSet. */
   observedGeneration?: number
-  /** Represents the latest available observations of a replica set's current state. */
+  /** conditions lists the latest available observations of a ReplicaSet's current state. */
   conditions?: ReplicaSetCondition[]
 }
 
 /** Spec to control the desired behavior of daemon set rolling update. */
 export type RollingUpdateDaemonSet = {
-  /** The maximum number of DaemonSet pods that can be unavailable during the update. Value can be an absolute number (ex: 5) or a percentage of total number of DaemonSet pods at the start of the update (ex: 10%). Absolute number is calculated from percentage by rounding up. This cannot be 0 if MaxSurge is 0 Default value is 1. Example: when this is set to 30%, at most 30% of the total number of nodes that should be running the daemon pod (i.e. status.desiredNumberScheduled) can have their pods stopped for an update at any given time. The update starts by stopping at most 30% of those DaemonSet pods and then brings up new DaemonSet pods in their place. Once the new pods are available, it then proceeds onto other DaemonSet pods, thus ensuring that at least 70% of original number of DaemonSet pods are available at all times during the update. */
+  /** maxUnavailable is the maximum number of DaemonSet pods that can be unavailable during the update. Value can be an absolute number (ex: 5) or a percentage of total number of DaemonSet pods at the start of the update (ex: 10%). Absolute number is calculated from percentage by rounding up. This cannot be 0 if MaxSurge is 0 Default value is 1. Example: when this is set to 30%, at most 30% of the total number of nodes that should be running the daemon pod (i.e. status.desiredNumberScheduled) can have their pods stopped for an update at any given time. The update starts by stopping at most 30% of those DaemonSet pods and then brings up new DaemonSet pods in their place. Once the new pods are available, it then proceeds onto other DaemonSet pods, thus ensuring that at least 70% of original number of DaemonSet pods are available at all times during the update. */
   maxUnavailable?: number | string
-  /** The maximum number of nodes with an existing available DaemonSet pod that can have an updated DaemonSet pod during during an update. Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%). This can not be 0 if MaxUnavailable is 0. Absolute number is calculated from percentage by rounding up to a minimum of 1. Default value is 0. Example: when this is set to 30%, at most 30% of the total number of nodes that should be running the daemon pod (i.e. status.desiredNumberScheduled) can have their a new pod created before the old pod is marked as deleted. The update starts by launching new pods on 30% of nodes. Once an updated pod is available (Ready for at least minReadySeconds) the old DaemonSet pod on that node is marked deleted. If the old pod becomes unavailable for any reason (Ready transitions to false, is evicted, or is drained) an updated pod is immediately created on that node without considering surge limits. Allowing surge implies the possibility that the resources consumed by the daemonset on any given node can double if the readiness check fails, and so resource intensive daemonsets should take into account that they may cause evictions during disruption. */
+  /** maxSurge is the maximum number of nodes with an existing available DaemonSet pod that can have an updated DaemonSet pod during an update. Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%). This can not be 0 if MaxUnavailable is 0. Absolute number is calculated from percentage by rounding up to a minimum of 1. Default value is 0. Example: when this is set to 30%, at most 30% of the total number of nodes that should be running the daemon pod (i.e. status.desiredNumberScheduled) can have their a new pod created before the old pod is marked as deleted. The update starts by launching new pods on 30% of nodes. Once an updated pod is available (Ready for at least minReadySeconds) the old DaemonSet pod on that node is marked deleted. If the old pod becomes unavailable for any reason (Ready transitions to false, is evicted, or is drained) an updated pod is immediately created on that node without considering surge limits. Allowing surge implies the possibility that the resources consumed by the daemonset on any given node can double if the readiness check fails, and so resource intensive daemonsets should take into account that they may cause evictions during disruption. */
   maxSurge?: number | string
 }
 
 /** Spec to control the desired behavior of rolling update. */
 export type RollingUpdateDeployment = {
-  /** The maximum number of pods that can be unavailable during the update. Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%). Absolute number is calculated from percentage by rounding down. This can not be 0 if MaxSurge is 0. Defaults to 25%. Example: when this is set to 30%, the old ReplicaSet can be scaled down to 70% of desired pods immediately when the rolling update starts. Once new pods are ready, old ReplicaSet can be scaled down further, followed by scaling up the new ReplicaSet, ensuring that the total number of pods available at all times during the update is at least 70% of desired pods. */
+  /** maxUnavailable is the maximum number of pods that can be unavailable during the update. Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%). Absolute number is calculated from percentage by rounding down. This can not be 0 if MaxSurge is 0. Defaults to 25%. Example: when this is set to 30%, the old ReplicaSet can be scaled down to 70% of desired pods immediately when the rolling update starts. Once new pods are ready, old ReplicaSet can be scaled down further, followed by scaling up the new ReplicaSet, ensuring that the total number of pods available at all times during the update is at least 70% of desired pods. */
   maxUnavailable?: number | string
-  /** The maximum number of pods that can be scheduled above the desired number of pods. Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%). This can not be 0 if MaxUnavailable is 0. Absolute number is calculated from percentage by rounding up. Defaults to 25%. Example: when this is set to 30%, the new ReplicaSet can be scaled up immediately when the rolling update starts, such that the total number of old and new pods do not exceed 130% of desired pods. Once old pods have been killed, new ReplicaSet can be scaled up further, ensuring that total number of pods running at any time during the update is at most 130% of desired pods. */
+  /** maxSurge is the maximum number of pods that can be scheduled above the desired number of pods. Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%). This can not be 0 if MaxUnavailable is 0. Absolute number is calculated from percentage by rounding up. Defaults to 25%. Example: when this is set to 30%, the new ReplicaSet can be scaled up immediately when the rolling update starts, such that the total number of old and new pods do not exceed 130% of desired pods. Once old pods have been killed, new ReplicaSet can be scaled up further, ensuring that total number of pods running at any time during the update is at most 130% of desired pods. */
   maxSurge?: number | string
 }
 
 /** RollingUpdateStatefulSetStrategy is used to communicate parameter for RollingUpdateStatefulSetStrategyType. */
 export type RollingUpdateStatefulSetStrategy = {
-  /** Partition indicates the ordinal at which the StatefulSet should be partitioned for updates. During a rolling update, all pods from ordinal Replicas-1 to Partition are updated. All pods from ordinal Partition-1 to 0 remain untouched. This is helpful in being able to do a canary based deployment. The default value is 0. */
+  /** partition indicates the ordinal at which the StatefulSet should be partitioned for updates. During a rolling update, all pods from ordinal Replicas-1 to Partition are updated. All pods from ordinal Partition-1 to 0 remain untouched. This is helpful in being able to do a canary based deployment. The default value is 0. */
   partition?: number
-  /** The maximum number of pods that can be unavailable during the update. Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%). Absolute number is calculated from percentage by rounding up. This can not be 0. Defaults to 1. This field is beta-level and is enabled by default. The field applies to all pods in the range 0 to Replicas-1. That means if there is any unavailable pod in the range 0 to Replicas-1, it will be counted towards MaxUnavailable. This setting might not be effective for the OrderedReady podManagementPolicy. That policy ensures pods are created and become ready one at a time. */
+  /** maxUnavailable is the maximum number of pods that can be unavailable during the update. Value can be an absolute number (ex: 5) or a percentage of pods in the update range (ex: 10%). Absolute number is calculated from percentage by rounding down. This can not be 0. Defaults to 1. This field is beta-level and is enabled by default. The field applies only to pods in the update range (ordinals greater than or equal to Partition, up to Replicas-1). Unavailable pods below Partition are not counted towards MaxUnavailable. When MaxUnavailable is a percentage, it is calculated from the number of pods in that update range (Replicas - Partition), not from all replicas. This setting might not be effective for the OrderedReady podManagementPolicy. That policy ensures pods are created and become ready one at a time. */
   maxUnavailable?: number | string
 }
 
@@ -1144,25 +1162,25 @@ export type StatefulSet = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Spec defines the desired identities of pods in this set. */
+  /** spec defines the desired identities of pods in this set. */
   spec: StatefulSetSpec
-  /** Status is the current status of Pods in this StatefulSet. This data may be out of date by some window of time. */
+  /** status is the current status of Pods in this StatefulSet. This data may be out of date by some window of time. */
   status?: StatefulSetStatus
 }
 
 /** StatefulSetCondition describes the state of a statefulset at a certain point. */
 export type StatefulSetCondition = {
-  /** Type of statefulset condition. */
+  /** type of statefulset condition. */
   type: string
-  /** Status of the condition, one of True, False, Unknown. */
+  /** status of the condition, one of True, False, Unknown. */
   status: string
-  /** Last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** The reason for the condition's last transition. */
+  /** reason for the condition's last transition. */
   reason?: string
-  /** A human readable message indicating details about the transition. */
+  /** message is a human readable string indicating details about the transition. */
   message?: string
 }
 
@@ -1179,9 +1197,9 @@ export type StatefulSetOrdinals = {
 
 /** StatefulSetPersistentVolumeClaimRetentionPolicy describes the policy used for PVCs created from the StatefulSet VolumeClaimTemplates. */
 export type StatefulSetPersistentVolumeClaimRetentionPolicy = {
-  /** WhenDeleted specifies what happens to PVCs created from StatefulSet VolumeClaimTemplates when the StatefulSet is deleted. The default policy of `Retain` causes PVCs to not be affected by StatefulSet deletion. The `Delete` policy causes those PVCs to be deleted. */
+  /** whenDeleted specifies what happens to PVCs created from StatefulSet VolumeClaimTemplates when the StatefulSet is deleted. The default policy of `Retain` causes PVCs to not be affected by StatefulSet deletion. The `Delete` policy causes those PVCs to be deleted. */
   whenDeleted?: string
-  /** WhenScaled specifies what happens to PVCs created from StatefulSet VolumeClaimTemplates when the StatefulSet is scaled down. The default policy of `Retain` causes PVCs to not be affected by a scaledown. The `Delete` policy causes the associated PVCs for any excess pods above the replica count to be deleted. */
+  /** whenScaled specifies what happens to PVCs created from StatefulSet VolumeClaimTemplates when the StatefulSet is scaled down. The default policy of `Retain` causes PVCs to not be affected by a scaledown. The `Delete` policy causes the associated PVCs for any excess pods above the replica count to be deleted. */
   whenScaled?: string
 }
 
@@ -1209,7 +1227,7 @@ export type StatefulSetSpec = {
   updateStrategy?: StatefulSetUpdateStrategy
   /** revisionHistoryLimit is the maximum number of revisions that will be maintained in the StatefulSet's revision history. The revision history consists of all revisions not represented by a currently applied StatefulSetSpec version. The default value is 10. */
   revisionHistoryLimit?: number
-  /** Minimum number of seconds for which a newly created pod should be ready without any of its container crashing for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready) */
+  /** minReadySeconds is the minimum number of seconds for which a newly created pod should be ready without any of its container crashing for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready) */
   minReadySeconds?: number
   /** persistentVolumeClaimRetentionPolicy describes the lifecycle of persistent volume claims created from volumeClaimTemplates. By default, all persistent volume claims are created as needed and retained until manually deleted. This policy allows the lifecycle to be altered, for example by deleting persistent volume claims when their stateful set is deleted, or when their pod is scaled down. */
   persistentVolumeClaimRetentionPolicy?: StatefulSetPersistentVolumeClaimRetentionPolicy
@@ -1231,28 +1249,28 @@ export type StatefulSetStatus = {
   updatedReplicas?: number
   /** currentRevision, if not empty, indicates the version of the StatefulSet used to generate Pods in the sequence [0,currentReplicas). */
   currentRevision?: string
-  /** updateRevision, if not empty, indicates the version of the StatefulSet used to generate Pods in the sequence [replicas-updatedReplicas,replicas) */
+  /** updateRevision indicates the version of the StatefulSet used to generate Pods in the sequence [replicas-updatedReplicas,replicas) */
   updateRevision?: string
   /** collisionCount is the count of hash collisions for the StatefulSet. The StatefulSet controller uses this field as a collision avoidance mechanism when it needs to create the name for the newest ControllerRevision. */
   collisionCount?: number
-  /** Represents the latest available observations of a statefulset's current state. */
+  /** conditions lists the latest available observations of a StatefulSet's current state. */
   conditions?: StatefulSetCondition[]
-  /** Total number of available pods (ready for at least minReadySeconds) targeted by this statefulset. */
+  /** availableReplicas is the number of available non-terminating pods (ready for at least minReadySeconds) targeted by this StatefulSet. */
   availableReplicas?: number
 }
 
 /** StatefulSetUpdateStrategy indicates the strategy that the StatefulSet controller will use to perform updates. It includes any additional parameters necessary to perform the update for the indicated strategy. */
 export type StatefulSetUpdateStrategy = {
   /**
-   * Type indicates the type of the StatefulSetUpdateStrategy. Default is RollingUpdate.
+   * type indicates the type of the StatefulSetUpdateStrategy. Default is RollingUpdate.
    *
    * Possible enum values:
    *  - `"OnDelete"` disables ordered rolling restarts. Version tracking is done on a best-effort basis - the controller will try to eventually converge StatefulSet's currentRevision with updateRevision. Pods are recreated from the StatefulSetSpec when they are manually deleted. When a scale operation is performed with this strategy, new Pods will be created from the specification version indicated by the StatefulSet's updateRevision.
-   *  - `"Recreate"` indicates that all existing pods will be deleted and fully terminated before any new-revision pods are created. This ensures that old and new revision Pods never run at the same time. This is an alpha type and requires enabling StatefulSetRecreateStrategy feature gate. Switching to the Recreate strategy is allowed when the feature gate is enabled, and switching away from it to a different update strategy is also allowed. +featureGate=StatefulSetRecreateStrategy
+   *  - `"Recreate"` indicates that all existing pods will be deleted and fully terminated before any new-revision pods are created. This ensures that old and new revision Pods never run at the same time. This is a beta type and requires enabling StatefulSetRecreateStrategy feature gate. Switching to the Recreate strategy is allowed when the feature gate is enabled, and switching away from it to a different update strategy is also allowed. +featureGate=StatefulSetRecreateStrategy
    *  - `"RollingUpdate"` indicates that update will be applied to all Pods in the StatefulSet with respect to the StatefulSet ordering constraints. When a scale operation is performed with this strategy, new Pods will be created from the specification version indicated by the StatefulSet's updateRevision.
    */
   type?: string
-  /** RollingUpdate is used to communicate parameters when Type is RollingUpdateStatefulSetStrategyType. */
+  /** rollingUpdate is used to communicate parameters when Type is RollingUpdateStatefulSetStrategyType. */
   rollingUpdate?: RollingUpdateStatefulSetStrategy
 }
 
@@ -1366,6 +1384,68 @@ export type UserInfo = {
   extra?: Record<string, string[]>
 }
 
+/** AuthorizationOptions contains options for specifying the client's authorization abilities. */
+export type AuthorizationOptions = {
+  /**
+   * handledDecisionTypes specifies what decision types the client can handle in the context it is in. Currently valid values are: - [Allow, Deny, NoOpinion] (for conditions-unaware clients) or - [Allow, Deny, NoOpinion, ConditionsMap, Union, ...] (for conditions-aware clients) If the authorizer would like to return conditions, but the client does not opt in to handle those here,
+   *   the authorizer must fail closed to a safe unconditional decision
+   *   (Deny if any Deny conditions were present, otherwise NoOpinion).
+   * Order does not matter in this slice; set semantics should be used. The server does not reject unrecognized decision types, but focuses on whether the client supports a mode that the server does. All clients must support "classic", conditions-unaware authorization.
+   */
+  handledDecisionTypes: string[]
+}
+
+/** Condition represents a single authorization condition to be evaluated against data available later in the request chain, e.g. objects available in admission. */
+export type AuthorizationV1Condition = {
+  /** id uniquely identifies this condition within the scope of the authorizer that authored it and ConditionsMap it is part of. Validated as a Kubernetes label key. Any domain of form *.k8s.io or *.kubernetes.io is reserved for Kubernetes use. */
+  id: string
+  /** condition returns a string encoding of the condition to be evaluated. It is a pure, deterministic function from ConditionsData to a boolean (or error). Might or might not be human-readable. Optional, if the ID alone is enough for the authorizer to know how to evaluate the condition. */
+  condition?: string
+  /** type describes the type of the condition, if there are multiple possibilities. Should be formatted as a Kubernetes label key. Any domain of form *.k8s.io or *.kubernetes.io is reserved for Kubernetes use. authorizer.kubernetes.io/cel is a conditions type for CEL, handled by kube-apiserver. Optional. Can be omitted if the authorizer already knows how to evaluate the condition. */
+  type?: string
+  /** description is an optional human-friendly description that can be shown as an error message or for debugging. Optional. */
+  description?: string
+}
+
+/** ConditionsAwareDecision represents one authorizer's decision. It is an enum type, with variants described in ConditionsAwareDecisionType, plus a reason and error. */
+export type ConditionsAwareDecision = {
+  /**
+   * type describes the type of the decision, and acts as an enum discriminator.
+   *
+   * Possible enum values:
+   *  - `"Allow"` represents an unconditional Allow authorizer decision.
+   *  - `"ConditionsMap"` represents an authorizer decision that is dependent on request data available later in the request chain, and thus at this stage conditional.
+   *  - `"Deny"` represents an unconditional Deny authorizer decision.
+   *  - `"NoOpinion"` represents an unconditional NoOpinion authorizer decision, which means that the authorizer does not have a specific opinion on whether the request should be allowed or denied, and thus can other authorizers later in the union have their say.
+   *  - `"Union"` is a decision type whose final decision is computed by an ordered list of sub-authorizers, with their individual decisions. A decision can thus be represented as a tree, with Union decisions being internal nodes, and Deny/Allow/NoOpinion/ConditionsMap decisions being leaf nodes, which are visited in depth-first order.
+   */
+  type: string
+  /** deny represents an unconditional Deny decision. Must be non-null when type == "Deny", otherwise this field must be unset. */
+  deny?: UnconditionalDecision
+  /** noOpinion represents an unconditional NoOpinion decision. Must be non-null when type == "NoOpinion", otherwise this field must be unset. */
+  noOpinion?: UnconditionalDecision
+  /** allow represents an unconditional Allow decision. Must be non-null when type == "Allow", otherwise this field must be unset. */
+  allow?: UnconditionalDecision
+  /** conditionsMap represents a conditional decision, modelled as a map of conditions. Must be non-null when type == "ConditionsMap", otherwise this field must be unset. */
+  conditionsMap?: ConditionsMap
+  /**
+   * union forms an ordered tree of decisions, where the union decision is represented by an internal node, and all other decision types are leaf nodes. During evaluation, the leaf decisions are evaluated in depth-first order, until an Allow or Deny decision is found. The order of the decisions should match the order of the authorizers in the union authorizer for interpretability, but the authorizerName is the map key. At least one of the leaves must be of type ConditionsMap, as otherwise the union could be trivially reduced to just a single Allow/Deny/NoOpinion.
+   *
+   * Must have at least one element when type == "Union", otherwise this field must be unset.
+   */
+  union?: NamedConditionsAwareDecision[]
+}
+
+/** ConditionsMap represents a map of conditions, keyed by ID across all conditions, across all effects. The ConditionsMap must have at least one Allow condition or at least one Deny condition. It cannot contain more than 128 conditions in total. The conditions are evaluated against data available later, to determine whether the authorizer that authored the conditions allows or denies the request. If all conditions in the map evaluate to false, the final decision must be NoOpinion. */
+export type ConditionsMap = {
+  /** denyConditions contains the conditions with Deny effect. If any such condition evaluates to true or error, the ConditionsMap as a whole must evaluate to Deny. */
+  denyConditions?: AuthorizationV1Condition[]
+  /** noOpinionConditions contains the conditions with NoOpinion effect. If any such condition evaluates to true or error, the ConditionsMap as a whole must evaluate to NoOpinion. */
+  noOpinionConditions?: AuthorizationV1Condition[]
+  /** allowConditions contains the conditions with Allow effect. If any such condition evaluates to true, the ConditionsMap as a whole must evaluate to Allow. */
+  allowConditions?: AuthorizationV1Condition[]
+}
+
 /** FieldSelectorAttributes indicates a field limited access. Webhook authors are encouraged to * ensure rawSelector and requirements are not both set * consider the requirements field if set * not try to parse or consider the rawSelector field if set. This is to avoid another CVE-2022-2880 (i.e. getting different systems to agree on how exactly to parse a query is not something we want), see https://www.oxeye.io/resources/golang-parameter-smuggling-attack for more details. For the *SubjectAccessReview endpoints of the kube-apiserver: * If rawSelector is empty and requirements are empty, the request is not limited. * If rawSelector is present and requirements are empty, the rawSelector will be parsed and limited if the parsing succeeds. * If rawSelector is empty and requirements are present, the requirements should be honored * If rawSelector is present and requirements are present, the request is invalid. */
 export type FieldSelectorAttributes = {
   /** rawSelector is the serialization of a field selector that would be included in a query parameter. Webhook implementations are encouraged to ignore rawSelector. The kube-apiserver's *SubjectAccessReview will parse the rawSelector as long as the requirements are not present. */
@@ -1394,6 +1474,14 @@ export type LocalSubjectAccessReview = {
   spec: SubjectAccessReviewSpec
   /** status is filled in by the server and indicates whether the request is allowed or not */
   status?: SubjectAccessReviewStatus
+}
+
+/** NamedConditionsAwareDecision is a named ConditionsAwareDecision, returned by a unioned authorizer. */
+export type NamedConditionsAwareDecision = {
+  /** authorizerName details the name of the authorizer that authored the condition, such that the right Decision can be paired with the right authorizer when evaluating the conditions, even across API server replicas. The name must be stable over time. This name must be unique within a given union authorizer, not necessarily globally. */
+  authorizerName: string
+  /** decision carries the inner decision returned from the authorizer. */
+  decision: ConditionsAwareDecision
 }
 
 /** NonResourceAttributes includes the authorization attributes available for non-resource requests to the Authorizer interface */
@@ -1469,6 +1557,8 @@ export type SelfSubjectAccessReviewSpec = {
   resourceAttributes?: ResourceAttributes
   /** nonResourceAttributes describes information for a non-resource access request */
   nonResourceAttributes?: NonResourceAttributes
+  /** authorizationOptions contains options for specifying the client's authorization abilities. If unset, only unconditional authorization is supported, for backwards-compatibility. Requires the ConditionalAuthorization feature to be enabled. */
+  authorizationOptions?: AuthorizationOptions
 }
 
 /** SelfSubjectRulesReview enumerates the set of actions the current user can perform within a namespace. The returned list of actions may be incomplete depending on the server's authorization mode, and any errors experienced during the evaluation. SelfSubjectRulesReview should be used by UIs to show/hide actions, or to quickly let an end user reason about their permissions. It should NOT Be used by external systems to drive authorization decisions as this raises confused deputy, cache lifetime/revocation, and correctness concerns. SubjectAccessReview, and LocalAccessReview are the correct way to defer authorization decisions to the API server. */
@@ -1519,18 +1609,22 @@ export type SubjectAccessReviewSpec = {
   extra?: Record<string, string[]>
   /** uid information about the requesting user. */
   uid?: string
+  /** authorizationOptions contains options for specifying the client's authorization abilities. If unset, only unconditional authorization is supported, for backwards-compatibility. Requires the ConditionalAuthorization feature to be enabled. */
+  authorizationOptions?: AuthorizationOptions
 }
 
 /** SubjectAccessReviewStatus */
 export type SubjectAccessReviewStatus = {
-  /** allowed is required. True if the action would be allowed, false otherwise. */
+  /** allowed is true if the action would be allowed, false otherwise. allowed=true is mutually exclusive with denied=true and conditionalDecision != nil. */
   allowed: boolean
-  /** denied is optional. True if the action would be denied, otherwise false. If both allowed is false and denied is false, then the authorizer has no opinion on whether to authorize the action. Denied may not be true if Allowed is true. */
+  /** denied is optional. True if the action would be denied, otherwise false If allowed is false, denied is false, and conditionalDecision is unset, then the authorizer has no opinion on whether to authorize the action. denied=true is mutually exclusive with allowed=true and conditionalDecision != nil. */
   denied?: boolean
   /** reason is optional.  It indicates why a request was allowed or denied. */
   reason?: string
   /** evaluationError is an indication that some error occurred during the authorization check. It is entirely possible to get an error and be able to continue determine authorization status in spite of it. For instance, RBAC can be missing a role, but enough roles are still present and bound to reason about the request. */
   evaluationError?: string
+  /** conditionalDecision represents a conditional decision returned by the authorizer. When conditionalDecision is set, allowed, denied, reason and evaluationError must have their zero values. The top-level decision type should be ConditionsAwareDecisionTypeConditionsMap or ConditionsAwareDecisionTypeUnion, as Allow/Deny/NoOpinion decisions can be represented with SubjectAccessReviewStatus.Allowed and SubjectAccessReviewStatus.Denied alone. May only be set if spec.authorizationOptions.handledDecisionTypes includes `ConditionsMap` and `Union`. Requires the ConditionalAuthorization feature to be enabled. */
+  conditionalDecision?: ConditionsAwareDecision
 }
 
 /** SubjectRulesReviewStatus contains the result of a rules check. This check can be incomplete depending on the set of authorizers the server is configured with and any errors experienced during evaluation. Because authorization rules are additive, if a rule appears in a list it's safe to assume the subject has that permission, even if that list is incomplete. */
@@ -1542,6 +1636,14 @@ export type SubjectRulesReviewStatus = {
   /** incomplete is true when the rules returned by this call are incomplete. This is most commonly encountered when an authorizer, such as an external authorizer, doesn't support rules evaluation. */
   incomplete: boolean
   /** evaluationError can appear in combination with Rules. It indicates an error occurred during rule evaluation, such as an authorizer that doesn't support rule evaluation, and that ResourceRules and/or NonResourceRules may be incomplete. */
+  evaluationError?: string
+}
+
+/** UnconditionalDecision represents the data associated with an unconditional decision. */
+export type UnconditionalDecision = {
+  /** reason is optional. It indicates why a request was allowed or denied. */
+  reason?: string
+  /** evaluationError is an indication that some error occurred during the authorization check. It is entirely possible to get an error and be able to continue determine authorization status in spite of it. For instance, RBAC can be missing a role, but enough roles are still present and bound to reason about the request. */
   evaluationError?: string
 }
 
@@ -1704,7 +1806,7 @@ export type HorizontalPodAutoscalerBehavior = {
 export type HorizontalPodAutoscalerCondition = {
   /** type describes the current condition */
   type: string
-  /** status is the status of the condition (True, False, Unknown) */
+  /** status is the status of the condition, should be one of True, False, Unknown */
   status: string
   /** lastTransitionTime is the last time the condition transitioned from one status to another */
   lastTransitionTime?: string | null
@@ -1866,24 +1968,24 @@ export type CronJob = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Specification of the desired behavior of a cron job, including the schedule. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec is the specification of the desired behavior of a cron job, including the schedule. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec: CronJobSpec
-  /** Current status of a cron job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the current status of a cron job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: CronJobStatus
 }
 
 /** CronJobSpec describes how the job execution will look like and when it will actually run. */
 export type CronJobSpec = {
-  /** The schedule in Cron format, see https://en.wikipedia.org/wiki/Cron. */
+  /** schedule is the schedule in Cron format, see https://en.wikipedia.org/wiki/Cron. */
   schedule: string
-  /** The time zone name for the given schedule, see https://en.wikipedia.org/wiki/List_of_tz_database_time_zones. If not specified, this will default to the time zone of the kube-controller-manager process. The set of valid time zone names and the time zone offset is loaded from the system-wide time zone database by the API server during CronJob validation and the controller manager during execution. If no system-wide time zone database can be found a bundled version of the database is used instead. If the time zone name becomes invalid during the lifetime of a CronJob or due to a change in host configuration, the controller will stop creating new new Jobs and will create a system event with the reason UnknownTimeZone. More information can be found in https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones */
+  /** timeZone is the time zone name for the given schedule, see https://en.wikipedia.org/wiki/List_of_tz_database_time_zones. If not specified, this will default to the time zone of the kube-controller-manager process. The set of valid time zone names and the time zone offset is loaded from the system-wide time zone database by the API server during CronJob validation and the controller manager during execution. If no system-wide time zone database can be found a bundled version of the database is used instead. If the time zone name becomes invalid during the lifetime of a CronJob or due to a change in host configuration, the controller will stop creating new new Jobs and will create a system event with the reason UnknownTimeZone. More information can be found in https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones */
   timeZone?: string
-  /** Optional deadline in seconds for starting the job if it misses scheduled time for any reason.  Missed jobs executions will be counted as failed ones. */
+  /** startingDeadlineSeconds is the optional deadline in seconds for starting the job if it misses scheduled time for any reason.  Missed jobs executions will be counted as failed ones. */
   startingDeadlineSeconds?: number
   /**
-   * Specifies how to treat concurrent executions of a Job. Valid values are:
+   * concurrencyPolicy specifies how to treat concurrent executions of a Job. Valid values are:
    *
    * - "Allow" (default): allows CronJobs to run concurrently; - "Forbid": forbids concurrent runs, skipping next run if previous run hasn't finished yet; - "Replace": cancels currently running job and replaces it with a new one
    *
@@ -1893,13 +1995,13 @@ export type CronJobSpec = {
    *  - `"Replace"` cancels currently running job and replaces it with a new one.
    */
   concurrencyPolicy?: string
-  /** This flag tells the controller to suspend subsequent executions, it does not apply to already started executions.  Defaults to false. */
+  /** suspend is a flag that tells the controller to suspend subsequent executions, it does not apply to already started executions.  Defaults to false. */
   suspend?: boolean
-  /** Specifies the job that will be created when executing a CronJob. */
+  /** jobTemplate specifies the job that will be created when executing a CronJob. */
   jobTemplate: JobTemplateSpec
-  /** The number of successful finished jobs to retain. Value must be non-negative integer. Defaults to 3. */
+  /** successfulJobsHistoryLimit is the number of successful finished jobs to retain. Value must be non-negative integer. Defaults to 3. */
   successfulJobsHistoryLimit?: number
-  /** The number of failed finished jobs to retain. Value must be non-negative integer. Defaults to 1. */
+  /** failedJobsHistoryLimit is the number of failed finished jobs to retain. Value must be non-negative integer. Defaults to 1. */
   failedJobsHistoryLimit?: number
 }
 
@@ -1919,65 +2021,65 @@ export type Job = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Specification of the desired behavior of a job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec is the specification of the desired behavior of a job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: JobSpec
-  /** Current status of a job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the current status of a job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: JobStatus
 }
 
 /** JobCondition describes current state of a job. */
 export type JobCondition = {
-  /** Type of job condition, Complete or Failed. */
+  /** type is the type of job condition, Complete or Failed. */
   type: string
-  /** Status of the condition, one of True, False, Unknown. */
+  /** status is the status of the condition, one of True, False, Unknown. */
   status: string
-  /** Last time the condition was checked. */
+  /** lastProbeTime is the last time the condition was checked. */
   lastProbeTime?: string | null
-  /** Last time the condition transit from one status to another. */
+  /** lastTransitionTime is the last time the condition transit from one status to another. */
   lastTransitionTime?: string | null
-  /** (brief) reason for the condition's last transition. */
+  /** reason is the brief reason for the condition's last transition. */
   reason?: string
-  /** Human readable message indicating details about last transition. */
+  /** message is human readable message indicating details about last transition. */
   message?: string
 }
 
 /** JobSchedulingConfiguration composes the reusable workload-aware scheduling building blocks. */
 export type JobSchedulingConfiguration = {
-  /** SchedulingPolicy defines the scheduling policy for this Job. Exactly one of Basic or Gang must be set. This field is immutable after creation: the policy may not be added or removed. The policy variant (basic/gang) is frozen by hand-written validation; only schedulingPolicy.gang.minCount may be changed. */
+  /** schedulingPolicy defines the scheduling policy for this Job. Exactly one of Basic or Gang must be set. This field is immutable after creation: the policy may not be added or removed. The policy variant (basic/gang) is frozen by hand-written validation; only schedulingPolicy.gang.minCount may be changed. */
   schedulingPolicy?: WorkloadPodGroupSchedulingPolicy
-  /** SchedulingConstraints defines scheduling constraints (e.g. topology) for the Job's pods. This field is immutable after creation. */
+  /** schedulingConstraints defines scheduling constraints (e.g. topology) for the Job's pods. This field is immutable after creation. */
   schedulingConstraints?: WorkloadPodGroupSchedulingConstraints
-  /** DisruptionMode defines the mode in which the Job's pods can be disrupted. One of Single, All. This field is immutable after creation: it may not be added or removed, and the selected mode may not be changed. */
+  /** disruptionMode defines the mode in which the Job's pods can be disrupted. One of Single, All. This field is immutable after creation: it may not be added or removed, and the selected mode may not be changed. */
   disruptionMode?: WorkloadPodGroupDisruptionMode
-  /** ResourceClaims defines which ResourceClaims may be shared among Pods in the Job. Pods consume the devices allocated to a PodGroup's claim by defining a claim in its own Spec.ResourceClaims that matches the PodGroup's claim exactly. The claim must have the same name and refer to the same ResourceClaim or ResourceClaimTemplate. At most 4 claims may be set, matching the limit on the resulting PodGroup. This list is immutable after creation: entries may neither be added, removed, nor modified. */
+  /** resourceClaims defines which ResourceClaims may be shared among Pods in the Job. Pods consume the devices allocated to a PodGroup's claim by defining a claim in its own Spec.ResourceClaims that matches the PodGroup's claim exactly. The claim must have the same name and refer to the same ResourceClaim or ResourceClaimTemplate. At most 4 claims may be set, matching the limit on the resulting PodGroup. This list is immutable after creation: entries may neither be added, removed, nor modified. */
   resourceClaims?: WorkloadPodGroupResourceClaim[]
 }
 
 /** JobSpec describes how the job execution will look like. */
 export type JobSpec = {
-  /** Specifies the maximum desired number of pods the job should run at any given time. The actual number of pods running in steady state will be less than this number when ((.spec.completions - .status.successful) < .spec.parallelism), i.e. when the work left to do is less than max parallelism. More info: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/ */
+  /** parallelism specifies the maximum desired number of pods the job should run at any given time. The actual number of pods running in steady state will be less than this number when ((.spec.completions - .status.successful) < .spec.parallelism), i.e. when the work left to do is less than max parallelism. More info: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/ */
   parallelism?: number
-  /** Specifies the desired number of successfully finished pods the job should be run with.  Setting to null means that the success of any pod signals the success of all pods, and allows parallelism to have any positive value.  Setting to 1 means that parallelism is limited to 1 and the success of that pod signals the success of the job. More info: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/ */
+  /** completions specifies the desired number of successfully finished pods the job should be run with.  Setting to null means that the success of any pod signals the success of all pods, and allows parallelism to have any positive value.  Setting to 1 means that parallelism is limited to 1 and the success of that pod signals the success of the job. More info: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/ */
   completions?: number
-  /** Specifies the duration in seconds relative to the startTime that the job may be continuously active before the system tries to terminate it; value must be positive integer. If a Job is suspended (at creation or through an update), this timer will effectively be stopped and reset when the Job is resumed again. */
+  /** activeDeadlineSeconds specifies the duration in seconds relative to the startTime that the job may be continuously active before the system tries to terminate it; value must be positive integer. If a Job is suspended (at creation or through an update), this timer will effectively be stopped and reset when the Job is resumed again. */
   activeDeadlineSeconds?: number
-  /** Specifies the policy of handling failed pods. In particular, it allows to specify the set of actions and conditions which need to be satisfied to take the associated action. If empty, the default behaviour applies - the counter of failed pods, represented by the jobs's .status.failed field, is incremented and it is checked against the backoffLimit. This field cannot be used in combination with restartPolicy=OnFailure. */
+  /** podFailurePolicy specifies the policy of handling failed pods. In particular, it allows to specify the set of actions and conditions which need to be satisfied to take the associated action. If empty, the default behaviour applies - the counter of failed pods, represented by the jobs's .status.failed field, is incremented and it is checked against the backoffLimit. This field cannot be used in combination with restartPolicy=OnFailure. */
   podFailurePolicy?: PodFailurePolicy
   /** successPolicy specifies the policy when the Job can be declared as succeeded. If empty, the default behavior applies - the Job is declared as succeeded only when the number of succeeded pods equals to the completions. When the field is specified, it must be immutable and works only for the Indexed Jobs. Once the Job meets the SuccessPolicy, the lingering pods are terminated. */
   successPolicy?: SuccessPolicy
-  /** Specifies the number of retries before marking this job failed. Defaults to 6, unless backoffLimitPerIndex (only Indexed Job) is specified. When backoffLimitPerIndex is specified, backoffLimit defaults to 2147483647. */
+  /** backoffLimit specifies the number of retries before marking this job failed. Defaults to 6, unless backoffLimitPerIndex (only Indexed Job) is specified. When backoffLimitPerIndex is specified, backoffLimit defaults to 2147483647. */
   backoffLimit?: number
-  /** Specifies the limit for the number of retries within an index before marking this index as failed. When enabled the number of failures per index is kept in the pod's batch.kubernetes.io/job-index-failure-count annotation. It can only be set when Job's completionMode=Indexed, and the Pod's restart policy is Never. The field is immutable. */
+  /** backoffLimitPerIndex specifies the limit for the number of retries within an index before marking this index as failed. When enabled the number of failures per index is kept in the pod's batch.kubernetes.io/job-index-failure-count annotation. It can only be set when Job's completionMode=Indexed, and the Pod's restart policy is Never. The field is immutable. */
   backoffLimitPerIndex?: number
-  /** Specifies the maximal number of failed indexes before marking the Job as failed, when backoffLimitPerIndex is set. Once the number of failed indexes exceeds this number the entire Job is marked as Failed and its execution is terminated. When left as null the job continues execution of all of its indexes and is marked with the `Complete` Job condition. It can only be specified when backoffLimitPerIndex is set. It can be null or up to completions. It is required and must be less than or equal to 10^4 when is completions greater than 10^5. */
+  /** maxFailedIndexes specifies the maximal number of failed indexes before marking the Job as failed, when backoffLimitPerIndex is set. Once the number of failed indexes exceeds this number the entire Job is marked as Failed and its execution is terminated. When left as null the job continues execution of all of its indexes and is marked with the `Complete` Job condition. It can only be specified when backoffLimitPerIndex is set. It can be null or up to completions. It is required and must be less than or equal to 10^4 when is completions greater than 10^5. */
   maxFailedIndexes?: number
-  /** A label query over pods that should match the pod count. Normally, the system sets this field for you. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors */
+  /** selector is a label query over pods that should match the pod count. Normally, the system sets this field for you. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors */
   selector?: LabelSelector
   /** manualSelector controls generation of pod labels and pod selectors. Leave `manualSelector` unset unless you are certain what you are doing. When false or unset, the system pick labels unique to this job and appends those labels to the pod template.  When true, the user is responsible for picking unique labels and specifying the selector.  Failure to pick a unique label may cause this and other jobs to not function correctly.  However, You may see `manualSelector=true` in jobs that were created with the old `extensions/v1beta1` API. More info: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/#specifying-your-own-pod-selector */
   manualSelector?: boolean
-  /** Describes the pod that will be created when executing a job. The only allowed template.spec.restartPolicy values are "Never" or "OnFailure". More info: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/ */
+  /** template describes the pod that will be created when executing a job. The only allowed template.spec.restartPolicy values are "Never" or "OnFailure". More info: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/ */
   template: PodTemplateSpec
   /** ttlSecondsAfterFinished limits the lifetime of a Job that has finished execution (either Complete or Failed). If this field is set, ttlSecondsAfterFinished after the Job finishes, it is eligible to be automatically deleted. When the Job is being deleted, its lifecycle guarantees (e.g. finalizers) will be honored. If this field is unset, the Job won't be automatically deleted. If this field is set to zero, the Job becomes eligible to be deleted immediately after it finishes. */
   ttlSecondsAfterFinished?: number
@@ -2010,9 +2112,13 @@ export type JobSpec = {
    *  - `"TerminatingOrFailed"` means that we recreate pods when they are terminating (has a metadata.deletionTimestamp) or failed.
    */
   podReplacementPolicy?: string
-  /** ManagedBy field indicates the controller that manages a Job. The k8s Job controller reconciles jobs which don't have this field at all or the field value is the reserved string `kubernetes.io/job-controller`, but skips reconciling Jobs with a custom value for this field. The value must be a valid domain-prefixed path (e.g. acme.io/foo) - all characters before the first "/" must be a valid subdomain as defined by RFC 1123. All characters trailing the first "/" must be valid HTTP Path characters as defined by RFC 3986. The value cannot exceed 63 characters. This field is immutable. */
+  /** managedBy field indicates the controller that manages a Job. The k8s Job controller reconciles jobs which don't have this field at all or the field value is the reserved string `kubernetes.io/job-controller`, but skips reconciling Jobs with a custom value for this field. The value must be a valid domain-prefixed path (e.g. acme.io/foo) - all characters before the first "/" must be a valid subdomain as defined by RFC 1123. All characters trailing the first "/" must be valid HTTP Path characters as defined by RFC 3986. The value cannot exceed 63 characters. This field is immutable. */
   managedBy?: string
-  /** scheduling defines the Workload-aware Scheduling configuration for this Job. When set, it specifies the scheduling policy (basic or gang), topology constraints, disruption mode, and shared resource claims. When omitted, the Job defaults to the basic scheduling policy, which behaves as standard pod-by-pod scheduling. This field is alpha-level and requires the WorkloadWithJob feature gate. This field is immutable, including whether it is set at all, only policy.gang.minCount may be changed after creation. */
+  /**
+   * scheduling defines the Workload-aware Scheduling configuration for this Job. When set, it specifies the scheduling policy (basic or gang), topology constraints, disruption mode, and shared resource claims. When omitted, the Job defaults to the basic scheduling policy, which behaves as standard pod-by-pod scheduling. This field is gated by the WorkloadWithJob feature gate.
+   *
+   * This field is immutable, including whether it is set at all, only policy.gang.minCount may be changed after creation.
+   */
   scheduling?: JobSchedulingConfiguration
 }
 
@@ -2063,24 +2169,24 @@ export type JobStatus = {
 
 /** JobTemplateSpec describes the data a Job should have when created from a template */
 export type JobTemplateSpec = {
-  /** Standard object's metadata of the jobs created from this template. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata of the jobs created from this template. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Specification of the desired behavior of the job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec is the specification of the desired behavior of the job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: JobSpec
 }
 
 /** PodFailurePolicy describes how failed pods influence the backoffLimit. */
 export type PodFailurePolicy = {
-  /** A list of pod failure policy rules. The rules are evaluated in order. Once a rule matches a Pod failure, the remaining of the rules are ignored. When no rule matches the Pod failure, the default handling applies - the counter of pod failures is incremented and it is checked against the backoffLimit. At most 20 elements are allowed. */
+  /** rules is a list of pod failure policy rules. The rules are evaluated in order. Once a rule matches a Pod failure, the remaining of the rules are ignored. When no rule matches the Pod failure, the default handling applies - the counter of pod failures is incremented and it is checked against the backoffLimit. At most 20 elements are allowed. */
   rules?: PodFailurePolicyRule[] | null
 }
 
 /** PodFailurePolicyOnExitCodesRequirement describes the requirement for handling a failed pod based on its container exit codes. In particular, it lookups the .state.terminated.exitCode for each app container and init container status, represented by the .status.containerStatuses and .status.initContainerStatuses fields in the Pod status, respectively. Containers completed with success (exit code 0) are excluded from the requirement check. */
 export type PodFailurePolicyOnExitCodesRequirement = {
-  /** Restricts the check for exit codes to the container with the specified name. When null, the rule applies to all containers. When specified, it should match one the container or initContainer names in the pod template. */
+  /** containerName restricts the check for exit codes to the container with the specified name. When null, the rule applies to all containers. When specified, it should match one the container or initContainer names in the pod template. */
   containerName?: string
   /**
-   * Represents the relationship between the container exit code(s) and the specified values. Containers completed with success (exit code 0) are excluded from the requirement check. Possible values are:
+   * operator represents the relationship between the container exit code(s) and the specified values. Containers completed with success (exit code 0) are excluded from the requirement check. Possible values are:
    *
    * - In: the requirement is satisfied if at least one container exit code
    *   (might be multiple if there are multiple containers not restricted
@@ -2095,22 +2201,22 @@ export type PodFailurePolicyOnExitCodesRequirement = {
    *  - `"NotIn"`
    */
   operator: string
-  /** Specifies the set of values. Each returned container exit code (might be multiple in case of multiple containers) is checked against this set of values with respect to the operator. The list of values must be ordered and must not contain duplicates. Value '0' cannot be used for the In operator. At least one element is required. At most 255 elements are allowed. */
+  /** values specifies the set of values. Each returned container exit code (might be multiple in case of multiple containers) is checked against this set of values with respect to the operator. The list of values must be ordered and must not contain duplicates. Value '0' cannot be used for the In operator. At least one element is required. At most 255 elements are allowed. */
   values: number[]
 }
 
 /** PodFailurePolicyOnPodConditionsPattern describes a pattern for matching an actual pod condition type. */
 export type PodFailurePolicyOnPodConditionsPattern = {
-  /** Specifies the required Pod condition type. To match a pod condition it is required that specified type equals the pod condition type. */
+  /** type specifies the required Pod condition type. To match a pod condition it is required that specified type equals the pod condition type. */
   type: string
-  /** Specifies the required Pod condition status. To match a pod condition it is required that the specified status equals the pod condition status. Defaults to True. */
+  /** status specifies the required Pod condition status. To match a pod condition it is required that the specified status equals the pod condition status. Defaults to True. */
   status?: string
 }
 
 /** PodFailurePolicyRule describes how a pod failure is handled when the requirements are met. One of onExitCodes and onPodConditions, but not both, can be used in each rule. */
 export type PodFailurePolicyRule = {
   /**
-   * Specifies the action taken on a pod failure when the requirements are satisfied. Possible values are:
+   * action specifies the action taken on a pod failure when the requirements are satisfied. Possible values are:
    *
    * - FailJob: indicates that the pod's job is marked as Failed and all
    *   running pods are terminated.
@@ -2129,10 +2235,12 @@ export type PodFailurePolicyRule = {
    *  - `"Ignore"` This is an action which might be taken on a pod failure - the counter towards .backoffLimit, represented by the job's .status.failed field, is not incremented and a replacement pod is created.
    */
   action: string
-  /** Represents the requirement on the container exit codes. */
+  /** onExitCodes represents the requirement on the container exit codes. */
   onExitCodes?: PodFailurePolicyOnExitCodesRequirement
-  /** Represents the requirement on the pod conditions. The requirement is represented as a list of pod condition patterns. The requirement is satisfied if at least one pattern matches an actual pod condition. At most 20 elements are allowed. */
+  /** onPodConditions represents the requirement on the pod conditions. The requirement is represented as a list of pod condition patterns. The requirement is satisfied if at least one pattern matches an actual pod condition. At most 20 elements are allowed. */
   onPodConditions?: PodFailurePolicyOnPodConditionsPattern[]
+  /** name of the pod failure policy rule. When a rule with the FailJob action fails the Job, its name is included in the Job failure condition message. The condition reason remains PodFailurePolicy. Unnamed rules are identified by their zero-based index in the message. The name must be a non-empty DNS label of at most 63 characters, containing only lowercase alphanumeric characters or hyphens, starting and ending with an alphanumeric character, and must be unique within the Job. This field is alpha-level and is only honored by servers that enable the PodFailurePolicyName feature gate. */
+  name?: string
 }
 
 /** SuccessPolicy describes when a Job can be declared as succeeded based on the success of some indexes. */
@@ -2171,6 +2279,7 @@ export type CertificateSigningRequest = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
+  /** metadata is the standard object's metadata. */
   metadata?: ObjectMeta
   /** spec contains the certificate request, and is immutable after creation. Only the request, signerName, expirationSeconds, and usages fields can be set on creation. Other fields are derived by Kubernetes and cannot be modified by users. */
   spec: CertificateSigningRequestSpec
@@ -2252,9 +2361,9 @@ export type CertificateSigningRequestSpec = {
   /**
    * usages specifies a set of key usages requested in the issued certificate.
    *
-   * Requests for TLS client certificates typically request: "digital signature", "key encipherment", "client auth".
+   * Requests for TLS client certificates typically request: "digital signature", "client auth".
    *
-   * Requests for TLS serving certificates typically request: "key encipherment", "digital signature", "server auth".
+   * Requests for TLS serving certificates typically request: "digital signature", "server auth".
    *
    * Valid values are:
    *  "signing", "digital signature", "content commitment",
@@ -2264,6 +2373,8 @@ export type CertificateSigningRequestSpec = {
    *  "code signing", "email protection", "s/mime",
    *  "ipsec end system", "ipsec tunnel", "ipsec user",
    *  "timestamping", "ocsp signing", "microsoft sgc", "netscape sgc"
+   *
+   * When request contains a x509 certificate signing request signed with an ML-DSA key, usages must contain at least one of "digital signature", "content commitment", "cert sign", or "crl sign" and must not contain "key encipherment", "key agreement", "data encipherment", "encipher only", or "decipher only".
    */
   usages?: string[]
   /** username contains the name of the user that created the CertificateSigningRequest. Populated by the API server on creation and immutable. */
@@ -2396,11 +2507,11 @@ export type PodCertificateRequestSpec = {
    */
   maxExpirationSeconds?: number
   /**
-   * A PKCS#10 certificate signing request (DER-serialized) generated by Kubelet using the subject private key.
+   * stubPKCS10Request is a PKCS#10 certificate signing request (DER-serialized) generated by Kubelet using the subject private key.
    *
    * Most signer implementations will ignore the contents of the CSR except to extract the subject public key. The API server automatically verifies the CSR signature during admission, so the signer does not need to repeat the verification.  CSRs generated by kubelet are completely empty.
    *
-   * The subject public key must be one of RSA3072, RSA4096, ECDSAP256, ECDSAP384, ECDSAP521, or ED25519. Note that this list may be expanded in the future.
+   * The subject public key must be one of RSA3072, RSA4096, ECDSAP256, ECDSAP384, ECDSAP521, ED25519, MLDSA44, MLDSA65, or MLDSA87. Note that this list may be expanded in the future.
    *
    * Signer implementations do not need to support all key types supported by kube-apiserver and kubelet.  If a signer does not support the key type used for a given PodCertificateRequest, it must deny the request by setting a status.conditions entry with a type of "Denied" and a reason of "UnsupportedKeyType". It may also suggest a key type that it does support in the message field.
    */
@@ -2498,11 +2609,11 @@ export type AWSElasticBlockStoreVolumeSource = {
 
 /** Affinity is a group of affinity scheduling rules. */
 export type Affinity = {
-  /** Describes node affinity scheduling rules for the pod. */
+  /** nodeAffinity describes node affinity scheduling rules for the pod. */
   nodeAffinity?: NodeAffinity
-  /** Describes pod affinity scheduling rules (e.g. co-locate this pod in the same node, zone, etc. as some other pod(s)). */
+  /** podAffinity describes pod affinity scheduling rules (e.g. co-locate this pod in the same node, zone, etc. as some other pod(s)). */
   podAffinity?: PodAffinity
-  /** Describes pod anti-affinity scheduling rules (e.g. avoid putting this pod in the same node, zone, etc. as some other pod(s)). */
+  /** podAntiAffinity describes pod anti-affinity scheduling rules (e.g. avoid putting this pod in the same node, zone, etc. as some other pod(s)). */
   podAntiAffinity?: PodAntiAffinity
 }
 
@@ -2526,9 +2637,9 @@ export type AppArmorProfile = {
 
 /** AttachedVolume describes a volume attached to a node */
 export type AttachedVolume = {
-  /** Name of the attached volume */
+  /** name of the attached volume */
   name: string
-  /** DevicePath represents the device path where the volume should be available */
+  /** devicePath represents the path where the attached volume is available on the node. On Linux nodes, this is the host block-device node (e.g. /dev/xvdX) that the kubelet uses to mount and format the volume. On Windows nodes there is no /dev device tree, so this carries the CSI VolumeID (the attach identity reported by the CSI driver) instead of a device path. */
   devicePath: string
 }
 
@@ -2584,15 +2695,15 @@ export type AzureFileVolumeSource = {
   readOnly?: boolean
 }
 
-/** Binding ties one object to another; for example, a pod is bound to a node by a scheduler. */
+/** Binding assigns a pod to a node. */
 export type Binding = {
   /** Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds */
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** The target object that you want to bind to the standard object. */
+  /** target is the node that you want to bind the pod to. */
   target: ObjectReference
 }
 
@@ -2636,9 +2747,9 @@ export type CSIVolumeSource = {
 
 /** Adds and removes POSIX capabilities from running containers. */
 export type Capabilities = {
-  /** Added capabilities */
+  /** add lists the capabilities to add to the container. */
   add?: string[]
-  /** Removed capabilities */
+  /** drop lists the capabilities to remove from the container. */
   drop?: string[]
 }
 
@@ -2674,6 +2785,18 @@ export type CephFSVolumeSource = {
   readOnly?: boolean
 }
 
+/** CgroupOptions defines options for cgroup filesystem access. */
+export type CgroupOptions = {
+  /**
+   * mountMode controls how the cgroup filesystem is mounted in the container. Valid values are "ReadOnly" and "ReadWrite". If not specified, the container runtime's default mount mode is used. The kubelet refuses to create a container with an unrecognized value. "ReadOnly" cannot be set when the container's privileged field is true. "ReadWrite" cannot be set when spec.hostNetwork is true and spec.hostUsers is false.
+   *
+   * Possible enum values:
+   *  - `"ReadOnly"` mounts the cgroup filesystem read-only.
+   *  - `"ReadWrite"` mounts the cgroup filesystem read-write.
+   */
+  mountMode?: string
+}
+
 /** Represents a cinder volume resource in Openstack. A Cinder volume must exist before mounting to a container. The volume must also be in the same region as the kubelet. Cinder volumes support ownership management and SELinux relabeling. */
 export type CinderPersistentVolumeSource = {
   /** volumeID used to identify the volume in cinder. More info: https://examples.k8s.io/mysql-cinder-pd/README.md */
@@ -2706,33 +2829,33 @@ export type ClientIPConfig = {
 
 /** ClusterTrustBundleProjection describes how to select a set of ClusterTrustBundle objects and project their contents into the pod filesystem. */
 export type ClusterTrustBundleProjection = {
-  /** Select a single ClusterTrustBundle by object name.  Mutually-exclusive with signerName and labelSelector. */
+  /** name selects a single ClusterTrustBundle by object name.  Mutually-exclusive with signerName and labelSelector. */
   name?: string
-  /** Select all ClusterTrustBundles that match this signer name. Mutually-exclusive with name.  The contents of all selected ClusterTrustBundles will be unified and deduplicated. */
+  /** signerName selects all ClusterTrustBundles that match this signer name. Mutually-exclusive with name.  The contents of all selected ClusterTrustBundles will be unified and deduplicated. */
   signerName?: string
-  /** Select all ClusterTrustBundles that match this label selector.  Only has effect if signerName is set.  Mutually-exclusive with name.  If unset, interpreted as "match nothing".  If set but empty, interpreted as "match everything". */
+  /** labelSelector selects all ClusterTrustBundles that match this label selector.  Only has effect if signerName is set.  Mutually-exclusive with name.  If unset, interpreted as "match nothing".  If set but empty, interpreted as "match everything". */
   labelSelector?: LabelSelector
-  /** If true, don't block pod startup if the referenced ClusterTrustBundle(s) aren't available.  If using name, then the named ClusterTrustBundle is allowed not to exist.  If using signerName, then the combination of signerName and labelSelector is allowed to match zero ClusterTrustBundles. */
+  /** optional indicates that if true, don't block pod startup if the referenced ClusterTrustBundle(s) aren't available.  If using name, then the named ClusterTrustBundle is allowed not to exist.  If using signerName, then the combination of signerName and labelSelector is allowed to match zero ClusterTrustBundles. */
   optional?: boolean
-  /** Relative path from the volume root to write the bundle. */
+  /** path is the relative path from the volume root to write the bundle. */
   path: string
-  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   user?: number
 }
 
 /** Information about the condition of a component. */
 export type ComponentCondition = {
-  /** Type of condition for a component. Valid value: "Healthy" */
+  /** type of condition for a component. Valid value: "Healthy" */
   type: string
-  /** Status of the condition for a component. Valid values for "Healthy": "True", "False", or "Unknown". */
+  /** status of the condition for a component. Valid values for "Healthy": "True", "False", or "Unknown". */
   status: string
-  /** Message about the condition for a component. For example, information about a health check. */
+  /** message about the condition for a component. For example, information about a health check. */
   message?: string
-  /** Condition error code for a component. For example, a health check error code. */
+  /** error is the condition error code for a component. For example, a health check error code. */
   error?: string
 }
 
-/** ComponentStatus (and ComponentStatusList) holds the cluster validation info. Deprecated: This API is deprecated in v1.19+ */
+/** ComponentStatus (and ComponentStatusList) holds the cluster validation info. */
 export type ComponentStatus = {
   /** Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds */
   kind?: string
@@ -2750,13 +2873,13 @@ export type ConfigMap = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Immutable, if set to true, ensures that data stored in the ConfigMap cannot be updated (only object metadata can be modified). If not set to true, the field can be modified at any time. Defaulted to nil. */
+  /** immutable if set to true, ensures that data stored in the ConfigMap cannot be updated (only object metadata can be modified). If not set to true, the field can be modified at any time. Defaulted to nil. */
   immutable?: boolean
-  /** Data contains the configuration data. Each key must consist of alphanumeric characters, '-', '_' or '.'. Values with non-UTF-8 byte sequences must use the BinaryData field. The keys stored in Data must not overlap with the keys in the BinaryData field, this is enforced during validation process. */
+  /** data contains the configuration data. Each key must consist of alphanumeric characters, '-', '_' or '.'. Values with non-UTF-8 byte sequences must use the BinaryData field. The keys stored in Data must not overlap with the keys in the BinaryData field, this is enforced during validation process. */
   data?: Record<string, string>
-  /** BinaryData contains the binary data. Each key must consist of alphanumeric characters, '-', '_' or '.'. BinaryData can contain byte sequences that are not in the UTF-8 range. The keys stored in BinaryData must not overlap with the ones in the Data field, this is enforced during validation process. Using this field will require 1.10+ apiserver and kubelet. Note: BinaryData keys are not currently propagated to container env vars via ConfigMapKeyRef or ConfigMapRef env sources; only Data keys are used. */
+  /** binaryData contains the binary data. Each key must consist of alphanumeric characters, '-', '_' or '.'. BinaryData can contain byte sequences that are not in the UTF-8 range. The keys stored in BinaryData must not overlap with the ones in the Data field, this is enforced during validation process. Using this field will require 1.10+ apiserver and kubelet. Note: BinaryData keys are not currently propagated to container env vars via ConfigMapKeyRef or ConfigMapRef env sources; only Data keys are used. */
   binaryData?: Record<string, string>
 }
 
@@ -2766,33 +2889,33 @@ export type ConfigMap = {
  * The contents of the target ConfigMap's Data field will represent the key-value pairs as environment variables. Keys in the BinaryData field are not currently propagated to container env vars.
  */
 export type ConfigMapEnvSource = {
-  /** Name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
-  /** Specify whether the ConfigMap must be defined */
+  /** optional specifies whether the ConfigMap must be defined */
   optional?: boolean
 }
 
 /** Selects a key from a ConfigMap. */
 export type ConfigMapKeySelector = {
-  /** Name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
-  /** The key to select from the ConfigMap's Data field. Keys in the BinaryData field are not currently propagated to container env vars. */
+  /** key is the key to select from the ConfigMap's Data field. Keys in the BinaryData field are not currently propagated to container env vars. */
   key: string
-  /** Specify whether the ConfigMap or its key must be defined */
+  /** optional specifies whether the ConfigMap or its key must be defined */
   optional?: boolean
 }
 
 /** ConfigMapNodeConfigSource contains the information to reference a ConfigMap as a config source for the Node. This API is deprecated since 1.22: https://git.k8s.io/enhancements/keps/sig-node/281-dynamic-kubelet-configuration */
 export type ConfigMapNodeConfigSource = {
-  /** Namespace is the metadata.namespace of the referenced ConfigMap. This field is required in all cases. */
+  /** namespace is the metadata.namespace of the referenced ConfigMap. This field is required in all cases. */
   namespace: string
-  /** Name is the metadata.name of the referenced ConfigMap. This field is required in all cases. */
+  /** name is the metadata.name of the referenced ConfigMap. This field is required in all cases. */
   name: string
-  /** UID is the metadata.UID of the referenced ConfigMap. This field is forbidden in Node.Spec, and required in Node.Status. */
+  /** uid is the metadata.UID of the referenced ConfigMap. This field is forbidden in Node.Spec, and required in Node.Status. */
   uid?: string
-  /** ResourceVersion is the metadata.ResourceVersion of the referenced ConfigMap. This field is forbidden in Node.Spec, and required in Node.Status. */
+  /** resourceVersion is the metadata.ResourceVersion of the referenced ConfigMap. This field is forbidden in Node.Spec, and required in Node.Status. */
   resourceVersion?: string
-  /** KubeletConfigKey declares which key of the referenced ConfigMap corresponds to the KubeletConfiguration structure This field is required in all cases. */
+  /** kubeletConfigKey declares which key of the referenced ConfigMap corresponds to the KubeletConfiguration structure This field is required in all cases. */
   kubeletConfigKey: string
 }
 
@@ -2802,7 +2925,7 @@ export type ConfigMapNodeConfigSource = {
  * The contents of the target ConfigMap's Data field will be presented in a projected volume as files using the keys in the Data field as the file names, unless the items element is populated with specific mappings of keys to paths. Note that this is identical to a configmap volume source without the default mode.
  */
 export type ConfigMapProjection = {
-  /** Name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
   /** items if unspecified, each key-value pair in the Data field of the referenced ConfigMap will be projected into the volume as a file whose name is the key and content is the value. If specified, the listed keys will be projected into the specified paths, and unlisted keys will not be present. If a key is specified which is not present in the ConfigMap, the volume setup will error unless it is marked optional. Paths must be relative and may not contain the '..' path or start with '..'. */
   items?: KeyToPath[]
@@ -2816,7 +2939,7 @@ export type ConfigMapProjection = {
  * The contents of the target ConfigMap's Data field will be presented in a volume as files using the keys in the Data field as the file names, unless the items element is populated with specific mappings of keys to paths. ConfigMap volumes support ownership management and SELinux relabeling.
  */
 export type ConfigMapVolumeSource = {
-  /** Name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
   /** items if unspecified, each key-value pair in the Data field of the referenced ConfigMap will be projected into the volume as a file whose name is the key and content is the value. If specified, the listed keys will be projected into the specified paths, and unlisted keys will not be present. If a key is specified which is not present in the ConfigMap, the volume setup will error unless it is marked optional. Paths must be relative and may not contain the '..' path or start with '..'. */
   items?: KeyToPath[]
@@ -2824,52 +2947,52 @@ export type ConfigMapVolumeSource = {
   defaultMode?: number
   /** optional specify whether the ConfigMap or its keys must be defined */
   optional?: boolean
-  /** defaultUser is Optional: The owner UID of the created files by default. The defaultUser field is only used as a fallback when the item-level user field is unset. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** defaultUser is Optional: The owner UID of the created files by default. The defaultUser field is only used as a fallback when the item-level user field is unset. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   defaultUser?: number
 }
 
 /** A single application container that you want to run within a pod. */
 export type Container = {
-  /** Name of the container specified as a DNS_LABEL. Each container in a pod must have a unique name (DNS_LABEL). Cannot be updated. */
+  /** name of the container specified as a DNS_LABEL. Each container in a pod must have a unique name (DNS_LABEL). Cannot be updated. */
   name: string
-  /** Container image name. More info: https://kubernetes.io/docs/concepts/containers/images This field is optional to allow higher level config management to default or override container images in workload controllers like Deployments and StatefulSets. */
+  /** image is the container image name. More info: https://kubernetes.io/docs/concepts/containers/images This field is optional to allow higher level config management to default or override container images in workload controllers like Deployments and StatefulSets. */
   image?: string
-  /** Entrypoint array. Not executed within a shell. The container image's ENTRYPOINT is used if this is not provided. Variable references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Cannot be updated. More info: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell */
+  /** command is the entrypoint array. Not executed within a shell. The container image's ENTRYPOINT is used if this is not provided. Variable references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Cannot be updated. More info: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell */
   command?: string[]
-  /** Arguments to the entrypoint. The container image's CMD is used if this is not provided. Variable references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Cannot be updated. More info: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell */
+  /** args are the arguments to the entrypoint. The container image's CMD is used if this is not provided. Variable references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Cannot be updated. More info: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell */
   args?: string[]
-  /** Container's working directory. If not specified, the container runtime's default will be used, which might be configured in the container image. Cannot be updated. */
+  /** workingDir is the Container's working directory. If not specified, the container runtime's default will be used, which might be configured in the container image. Cannot be updated. */
   workingDir?: string
-  /** List of ports to expose from the container. Not specifying a port here DOES NOT prevent that port from being exposed. Any port which is listening on the default "0.0.0.0" address inside a container will be accessible from the network. Modifying this array with strategic merge patch may corrupt the data. For more information See https://github.com/kubernetes/kubernetes/issues/108255. Cannot be updated. */
+  /** ports is the list of ports to expose from the container. Not specifying a port here DOES NOT prevent that port from being exposed. Any port which is listening on the default "0.0.0.0" address inside a container will be accessible from the network. Modifying this array with strategic merge patch may corrupt the data. For more information See https://github.com/kubernetes/kubernetes/issues/108255. Cannot be updated. */
   ports?: ContainerPort[]
-  /** List of sources to populate environment variables in the container. The keys defined within a source may consist of any printable ASCII characters except '='. When a key exists in multiple sources, the value associated with the last source will take precedence. Values defined by an Env with a duplicate key will take precedence. Cannot be updated. */
+  /** envFrom is the list of sources to populate environment variables in the container. The keys defined within a source may consist of any printable ASCII characters except '='. When a key exists in multiple sources, the value associated with the last source will take precedence. Values defined by an Env with a duplicate key will take precedence. Cannot be updated. */
   envFrom?: EnvFromSource[]
-  /** List of environment variables to set in the container. Cannot be updated. */
+  /** env is the list of environment variables to set in the container. Cannot be updated. */
   env?: EnvVar[]
-  /** Compute Resources required by this container. Cannot be updated. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
+  /** resources is the compute Resources required by this container. Cannot be updated. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
   resources?: ResourceRequirements
-  /** Resources resize policy for the container. This field cannot be set on ephemeral containers. */
+  /** resizePolicy is the resize policy for the container. This field cannot be set on ephemeral containers. */
   resizePolicy?: ContainerResizePolicy[]
-  /** RestartPolicy defines the restart behavior of individual containers in a pod. This overrides the pod-level restart policy. When this field is not specified, the restart behavior is defined by the Pod's restart policy and the container type. Additionally, setting the RestartPolicy as "Always" for the init container will have the following effect: this init container will be continually restarted on exit until all regular containers have terminated. Once all regular containers have completed, all init containers with restartPolicy "Always" will be shut down. This lifecycle differs from normal init containers and is often referred to as a "sidecar" container. Although this init container still starts in the init container sequence, it does not wait for the container to complete before proceeding to the next init container. Instead, the next init container starts immediately after this init container is started, or after any startupProbe has successfully completed. */
+  /** restartPolicy defines the restart behavior of individual containers in a pod. This overrides the pod-level restart policy. When this field is not specified, the restart behavior is defined by the Pod's restart policy and the container type. Additionally, setting the RestartPolicy as "Always" for the init container will have the following effect: this init container will be continually restarted on exit until all regular containers have terminated. Once all regular containers have completed, all init containers with restartPolicy "Always" will be shut down. This lifecycle differs from normal init containers and is often referred to as a "sidecar" container. Although this init container still starts in the init container sequence, it does not wait for the container to complete before proceeding to the next init container. Instead, the next init container starts immediately after this init container is started, or after any startupProbe has successfully completed. */
   restartPolicy?: string
-  /** Represents a list of rules to be checked to determine if the container should be restarted on exit. The rules are evaluated in order. Once a rule matches a container exit condition, the remaining rules are ignored. If no rule matches the container exit condition, the Container-level restart policy determines the whether the container is restarted or not. Constraints on the rules: - At most 20 rules are allowed. - Rules can have the same action. - Identical rules are not forbidden in validations. When rules are specified, container MUST set RestartPolicy explicitly even it if matches the Pod's RestartPolicy. */
+  /** restartPolicyRules represents a list of rules to be checked to determine if the container should be restarted on exit. The rules are evaluated in order. Once a rule matches a container exit condition, the remaining rules are ignored. If no rule matches the container exit condition, the Container-level restart policy determines the whether the container is restarted or not. Constraints on the rules: - At most 20 rules are allowed. - Rules can have the same action. - Identical rules are not forbidden in validations. When rules are specified, container MUST set RestartPolicy explicitly even it if matches the Pod's RestartPolicy. */
   restartPolicyRules?: ContainerRestartRule[]
-  /** Pod volumes to mount into the container's filesystem. Cannot be updated. */
+  /** volumeMounts are the pod volumes to mount into the container's filesystem. Cannot be updated. */
   volumeMounts?: VolumeMount[]
   /** volumeDevices is the list of block devices to be used by the container. */
   volumeDevices?: VolumeDevice[]
-  /** Periodic probe of container liveness. Container will be restarted if the probe fails. Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
+  /** livenessProbe is the periodic probe of container liveness. Container will be restarted if the probe fails. Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
   livenessProbe?: Probe
-  /** Periodic probe of container service readiness. Container will be removed from service endpoints if the probe fails. Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
+  /** readinessProbe is the periodic probe of container service readiness. Container will be removed from service endpoints if the probe fails. Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
   readinessProbe?: Probe
-  /** StartupProbe indicates that the Pod has successfully initialized. If specified, no other probes are executed until this completes successfully. If this probe fails, the Pod will be restarted, just as if the livenessProbe failed. This can be used to provide different probe parameters at the beginning of a Pod's lifecycle, when it might take a long time to load data or warm a cache, than during steady-state operation. This cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
+  /** startupProbe indicates that the Pod has successfully initialized. If specified, no other probes are executed until this completes successfully. If this probe fails, the Pod will be restarted, just as if the livenessProbe failed. This can be used to provide different probe parameters at the beginning of a Pod's lifecycle, when it might take a long time to load data or warm a cache, than during steady-state operation. This cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
   startupProbe?: Probe
-  /** Actions that the management system should take in response to container lifecycle events. Cannot be updated. */
+  /** lifecycle are the actions that the management system should take in response to container lifecycle events. Cannot be updated. */
   lifecycle?: Lifecycle
-  /** Optional: Path at which the file to which the container's termination message will be written is mounted into the container's filesystem. Message written is intended to be brief final status, such as an assertion failure message. Will be truncated by the node if greater than 4096 bytes. The total message length across all containers will be limited to 12kb. Defaults to /dev/termination-log. Cannot be updated. */
+  /** terminationMessagePath is the optional path at which the file to which the container's termination message will be written is mounted into the container's filesystem. Message written is intended to be brief final status, such as an assertion failure message. Will be truncated by the node if greater than 4096 bytes. The total message length across all containers will be limited to 12kb. Defaults to /dev/termination-log. Cannot be updated. */
   terminationMessagePath?: string
   /**
-   * Indicate how the termination message should be populated. File will use the contents of terminationMessagePath to populate the container status message on both success and failure. FallbackToLogsOnError will use the last chunk of container log output if the termination message file is empty and the container exited with an error. The log output is limited to 2048 bytes or 80 lines, whichever is smaller. Defaults to File. Cannot be updated.
+   * terminationMessagePolicy indicates how the termination message should be populated. File will use the contents of terminationMessagePath to populate the container status message on both success and failure. FallbackToLogsOnError will use the last chunk of container log output if the termination message file is empty and the container exited with an error. The log output is limited to 2048 bytes or 80 lines, whichever is smaller. Defaults to File. Cannot be updated.
    *
    * Possible enum values:
    *  - `"FallbackToLogsOnError"` will read the most recent contents of the container logs for the container status message when the container exits with an error and the terminationMessagePath has no contents.
@@ -2877,7 +3000,7 @@ export type Container = {
    */
   terminationMessagePolicy?: string
   /**
-   * Image pull policy. One of Always, Never, IfNotPresent. Defaults to Always if :latest tag is specified, or IfNotPresent otherwise. Cannot be updated. More info: https://kubernetes.io/docs/concepts/containers/images#updating-images
+   * imagePullPolicy is the image pull policy. One of Always, Never, IfNotPresent. Defaults to Always if :latest tag is specified, or IfNotPresent otherwise. Cannot be updated. More info: https://kubernetes.io/docs/concepts/containers/images#updating-images
    *
    * Possible enum values:
    *  - `"Always"` means that kubelet always attempts to pull the latest image. Container will fail If the pull fails.
@@ -2885,44 +3008,46 @@ export type Container = {
    *  - `"Never"` means that kubelet never pulls an image, but only uses a local image. Container will fail if the image isn't present
    */
   imagePullPolicy?: string
-  /** SecurityContext defines the security options the container should be run with. If set, the fields of SecurityContext override the equivalent fields of PodSecurityContext. More info: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/ */
+  /** securityContext defines the security options the container should be run with. If set, the fields of SecurityContext override the equivalent fields of PodSecurityContext. More info: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/ */
   securityContext?: SecurityContext
-  /** Whether this container should allocate a buffer for stdin in the container runtime. If this is not set, reads from stdin in the container will always result in EOF. Default is false. */
+  /** hostCgroupNamespace specifies whether the container uses the host's cgroup namespace. If true, the container shares the cgroup namespace with the host, so cgroups other than the container's own cgroup are visible to the container. If false, a new cgroup namespace rooted at the container's own cgroup is created for the container. If unset, the container runtime selects the behavior. Must not be set to true when the pod uses user namespaces (spec.hostUsers is false). Must not be set to true with securityContext.cgroupOptions.mountMode set to ReadWrite, unless securityContext.privileged is true. Must not be set when spec.os.name is windows. The runtime handler must support cgroup namespaces, otherwise the container will fail to start. Cannot be updated. */
+  hostCgroupNamespace?: boolean
+  /** stdin indicates whether this container should allocate a buffer for stdin in the container runtime. If this is not set, reads from stdin in the container will always result in EOF. Default is false. */
   stdin?: boolean
-  /** Whether the container runtime should close the stdin channel after it has been opened by a single attach. When stdin is true the stdin stream will remain open across multiple attach sessions. If stdinOnce is set to true, stdin is opened on container start, is empty until the first client attaches to stdin, and then remains open and accepts data until the client disconnects, at which time stdin is closed and remains closed until the container is restarted. If this flag is false, a container processes that reads from stdin will never receive an EOF. Default is false */
+  /** stdinOnce indicates whether the container runtime should close the stdin channel after it has been opened by a single attach. When stdin is true the stdin stream will remain open across multiple attach sessions. If stdinOnce is set to true, stdin is opened on container start, is empty until the first client attaches to stdin, and then remains open and accepts data until the client disconnects, at which time stdin is closed and remains closed until the container is restarted. If this flag is false, a container processes that reads from stdin will never receive an EOF. Default is false */
   stdinOnce?: boolean
-  /** Whether this container should allocate a TTY for itself, also requires 'stdin' to be true. Default is false. */
+  /** tty indicates whether this container should allocate a TTY for itself, also requires 'stdin' to be true. Default is false. */
   tty?: boolean
 }
 
 /** ContainerExtendedResourceRequest has the mapping of container name, extended resource name to the device request name. */
 export type ContainerExtendedResourceRequest = {
-  /** The name of the container requesting resources. */
+  /** containerName is the name of the container requesting resources. */
   containerName: string
-  /** The name of the extended resource in that container which gets backed by DRA. */
+  /** resourceName is the name of the extended resource in that container which gets backed by DRA. */
   resourceName: string
-  /** The name of the request in the special ResourceClaim which corresponds to the extended resource. */
+  /** requestName is the name of the request in the special ResourceClaim which corresponds to the extended resource. */
   requestName: string
 }
 
 /** Describe a container image */
 export type ContainerImage = {
-  /** Names by which this image is known. e.g. ["kubernetes.example/hyperkube:v1.0.7", "cloud-vendor.registry.example/cloud-vendor/hyperkube:v1.0.7"] */
+  /** names by which this image is known. e.g. ["kubernetes.example/hyperkube:v1.0.7", "cloud-vendor.registry.example/cloud-vendor/hyperkube:v1.0.7"] */
   names?: string[] | null
-  /** The size of the image in bytes. */
+  /** sizeBytes is the size of the image in bytes. */
   sizeBytes?: number
 }
 
 /** ContainerPort represents a network port in a single container. */
 export type ContainerPort = {
-  /** If specified, this must be an IANA_SVC_NAME and unique within the pod. Each named port in a pod must have a unique name. Name for the port that can be referred to by services. */
+  /** name is the name of the port. If specified, this must be an IANA_SVC_NAME and unique within the pod. Each named port in a pod must have a unique name. Name for the port that can be referred to by services. */
   name?: string
-  /** Number of port to expose on the host. If specified, this must be a valid port number, 0 < x < 65536. If HostNetwork is specified, this must match ContainerPort. Most containers do not need this. */
+  /** hostPort is the number of port to expose on the host. If specified, this must be a valid port number, 0 < x < 65536. If HostNetwork is specified, this must match ContainerPort. Most containers do not need this. */
   hostPort?: number
-  /** Number of port to expose on the pod's IP address. This must be a valid port number, 0 < x < 65536. */
+  /** containerPort is the number of port to expose on the pod's IP address. This must be a valid port number, 0 < x < 65536. */
   containerPort: number
   /**
-   * Protocol for port. Must be UDP, TCP, or SCTP. Defaults to "TCP".
+   * protocol is the protocol for port. Must be UDP, TCP, or SCTP. Defaults to "TCP".
    *
    * Possible enum values:
    *  - `"SCTP"` is the SCTP protocol.
@@ -2930,117 +3055,117 @@ export type ContainerPort = {
    *  - `"UDP"` is the UDP protocol.
    */
   protocol?: string
-  /** What host IP to bind the external port to. */
+  /** hostIP is the host IP to bind the external port to. */
   hostIP?: string
 }
 
 /** ContainerResizePolicy represents resource resize policy for the container. */
 export type ContainerResizePolicy = {
-  /** Name of the resource to which this resource resize policy applies. Supported values: cpu, memory. */
+  /** resourceName is the name of the resource to which this resource resize policy applies. Supported values: cpu, memory. */
   resourceName: string
-  /** Restart policy to apply when specified resource is resized. If not specified, it defaults to NotRequired. */
+  /** restartPolicy is the restart policy to apply when specified resource is resized. If not specified, it defaults to NotRequired. */
   restartPolicy: string
 }
 
 /** ContainerRestartRule describes how a container exit is handled. */
 export type ContainerRestartRule = {
-  /** Specifies the action taken on a container exit if the requirements are satisfied. The only possible value is "Restart" to restart the container. */
+  /** action specifies the action taken on a container exit if the requirements are satisfied. The only possible value is "Restart" to restart the container. */
   action: string
-  /** Represents the exit codes to check on container exits. */
+  /** exitCodes represents the exit codes to check on container exits. */
   exitCodes?: ContainerRestartRuleOnExitCodes
 }
 
 /** ContainerRestartRuleOnExitCodes describes the condition for handling an exited container based on its exit codes. */
 export type ContainerRestartRuleOnExitCodes = {
   /**
-   * Represents the relationship between the container exit code(s) and the specified values. Possible values are: - In: the requirement is satisfied if the container exit code is in the
+   * operator represents the relationship between the container exit code(s) and the specified values. Possible values are: - In: the requirement is satisfied if the container exit code is in the
    *   set of specified values.
    * - NotIn: the requirement is satisfied if the container exit code is
    *   not in the set of specified values.
    */
   operator: string
-  /** Specifies the set of values to check for container exit codes. At most 255 elements are allowed. */
+  /** values specifies the set of values to check for container exit codes. At most 255 elements are allowed. */
   values?: number[]
 }
 
 /** ContainerState holds a possible state of container. Only one of its members may be specified. If none of them is specified, the default one is ContainerStateWaiting. */
 export type ContainerState = {
-  /** Details about a waiting container */
+  /** waiting is details about a waiting container */
   waiting?: ContainerStateWaiting
-  /** Details about a running container */
+  /** running is details about a running container */
   running?: ContainerStateRunning
-  /** Details about a terminated container */
+  /** terminated is details about a terminated container */
   terminated?: ContainerStateTerminated
 }
 
 /** ContainerStateRunning is a running state of a container. */
 export type ContainerStateRunning = {
-  /** Time at which the container was last (re-)started */
+  /** startedAt is the time at which the container was last (re-)started */
   startedAt?: string | null
 }
 
 /** ContainerStateTerminated is a terminated state of a container. */
 export type ContainerStateTerminated = {
-  /** Exit status from the last termination of the container */
+  /** exitCode is the exit status from the last termination of the container */
   exitCode: number
-  /** Signal from the last termination of the container */
+  /** signal from the last termination of the container */
   signal?: number
-  /** (brief) reason from the last termination of the container */
+  /** reason from the last termination of the container */
   reason?: string
-  /** Message regarding the last termination of the container */
+  /** message regarding the last termination of the container */
   message?: string
-  /** Time at which previous execution of the container started */
+  /** startedAt is the time at which previous execution of the container started */
   startedAt?: string | null
-  /** Time at which the container last terminated */
+  /** finishedAt is the time at which the container last terminated */
   finishedAt?: string | null
-  /** Container's ID in the format '<type>://<container_id>' */
+  /** containerID is the container's ID in the format '<type>://<container_id>' */
   containerID?: string
 }
 
 /** ContainerStateWaiting is a waiting state of a container. */
 export type ContainerStateWaiting = {
-  /** (brief) reason the container is not yet running. */
+  /** reason the container is not yet running. */
   reason?: string
-  /** Message regarding why the container is not yet running. */
+  /** message regarding why the container is not yet running. */
   message?: string
 }
 
 /** ContainerStatus contains details for the current status of this container. */
 export type ContainerStatus = {
-  /** Name is a DNS_LABEL representing the unique name of the container. Each container in a pod must have a unique name across all container types. Cannot be updated. */
+  /** name is a DNS_LABEL representing the unique name of the container. Each container in a pod must have a unique name across all container types. Cannot be updated. */
   name: string
-  /** State holds details about the container's current condition. */
+  /** state holds details about the container's current condition. */
   state?: ContainerState
-  /** LastTerminationState holds the last termination state of the container to help debug container crashes and restarts. This field is not populated if the container is still running and RestartCount is 0. */
+  /** lastState holds the last termination state of the container to help debug container crashes and restarts. This field is not populated if the container is still running and RestartCount is 0. */
   lastState?: ContainerState
   /**
-   * Ready specifies whether the container is currently passing its readiness check. The value will change as readiness probes keep executing. If no readiness probes are specified, this field defaults to true once the container is fully started (see Started field).
+   * ready specifies whether the container is currently passing its readiness check. The value will change as readiness probes keep executing. If no readiness probes are specified, this field defaults to true once the container is fully started (see Started field).
    *
    * The value is typically used to determine whether a container is ready to accept traffic.
    */
   ready: boolean
-  /** RestartCount holds the number of times the container has been restarted. Kubelet makes an effort to always increment the value, but there are cases when the state may be lost due to node restarts and then the value may be reset to 0. The value is never negative. */
+  /** restartCount holds the number of times the container has been restarted. Kubelet makes an effort to always increment the value, but there are cases when the state may be lost due to node restarts and then the value may be reset to 0. The value is never negative. */
   restartCount: number
-  /** Image is the name of container image that the container is running. The container image may not match the image used in the PodSpec, as it may have been resolved by the runtime. More info: https://kubernetes.io/docs/concepts/containers/images. */
+  /** image is the name of container image that the container is running. The container image may not match the image used in the PodSpec, as it may have been resolved by the runtime. More info: https://kubernetes.io/docs/concepts/containers/images. */
   image: string
-  /** ImageID is the image ID of the container's image. The image ID may not match the image ID of the image used in the PodSpec, as it may have been resolved by the runtime. */
+  /** imageID is the image ID of the container's image. The image ID may not match the image ID of the image used in the PodSpec, as it may have been resolved by the runtime. */
   imageID: string
-  /** ContainerID is the ID of the container in the format '<type>://<container_id>'. Where type is a container runtime identifier, returned from Version call of CRI API (for example "containerd"). */
+  /** containerID is the ID of the container in the format '<type>://<container_id>'. Where type is a container runtime identifier, returned from Version call of CRI API (for example "containerd"). */
   containerID?: string
-  /** Started indicates whether the container has finished its postStart lifecycle hook and passed its startup probe. Initialized as false, becomes true after startupProbe is considered successful. Resets to false when the container is restarted, or if kubelet loses state temporarily. In both cases, startup probes will run again. Is always true when no startupProbe is defined and container is running and has passed the postStart lifecycle hook. The null value must be treated the same as false. */
+  /** started indicates whether the container has finished its postStart lifecycle hook and passed its startup probe. Initialized as false, becomes true after startupProbe is considered successful. Resets to false when the container is restarted, or if kubelet loses state temporarily. In both cases, startup probes will run again. Is always true when no startupProbe is defined and container is running and has passed the postStart lifecycle hook. The null value must be treated the same as false. */
   started?: boolean
-  /** AllocatedResources represents the compute resources allocated for this container by the node. Kubelet sets this value to Container.Resources.Requests upon successful pod admission and after successfully admitting desired pod resize. */
+  /** allocatedResources represents the compute resources allocated for this container by the node. Kubelet sets this value to Container.Resources.Requests upon successful pod admission and after successfully admitting desired pod resize. */
   allocatedResources?: Record<string, string>
-  /** Resources represents the compute resource requests and limits that have been successfully enacted on the running container after it has been started or has been successfully resized. */
+  /** resources represents the compute resource requests and limits that have been successfully enacted on the running container after it has been started or has been successfully resized. */
   resources?: ResourceRequirements
-  /** Status of volume mounts. */
+  /** volumeMounts represents the status of volume mounts. */
   volumeMounts?: VolumeMountStatus[]
-  /** User represents user identity information initially attached to the first process of the container */
+  /** user represents user identity information initially attached to the first process of the container */
   user?: ContainerUser
-  /** AllocatedResourcesStatus represents the status of various resources allocated for this Pod. */
+  /** allocatedResourcesStatus represents the status of various resources allocated for this Pod. */
   allocatedResourcesStatus?: ResourceStatus[]
   /**
-   * StopSignal reports the effective stop signal for this container
+   * stopSignal reports the effective stop signal for this container
    *
    * Possible enum values:
    *  - `"SIGABRT"`
@@ -3114,7 +3239,7 @@ export type ContainerStatus = {
 
 /** ContainerUser represents user identity information */
 export type ContainerUser = {
-  /** Linux holds user identity information initially attached to the first process of the containers in Linux. Note that the actual running identity can be changed if the process has enough privilege to do so. */
+  /** linux holds user identity information initially attached to the first process of the containers in Linux. Note that the actual running identity can be changed if the process has enough privilege to do so. */
   linux?: LinuxContainerUser
 }
 
@@ -3126,31 +3251,31 @@ export type DaemonEndpoint = {
 
 /** Represents downward API info for projecting into a projected volume. Note that this is identical to a downwardAPI volume source without the default mode. */
 export type DownwardAPIProjection = {
-  /** Items is a list of DownwardAPIVolume file */
+  /** items is a list of DownwardAPIVolume file */
   items?: DownwardAPIVolumeFile[]
 }
 
 /** DownwardAPIVolumeFile represents information to create the file containing the pod field */
 export type DownwardAPIVolumeFile = {
-  /** Required: Path is  the relative path name of the file to be created. Must not be absolute or contain the '..' path. Must be utf-8 encoded. The first item of the relative path must not start with '..' */
+  /** path is  the relative path name of the file to be created. Must not be absolute or contain the '..' path. Must be utf-8 encoded. The first item of the relative path must not start with '..' */
   path: string
-  /** Required: Selects a field of the pod: only annotations, labels, name, namespace and uid are supported. */
+  /** fieldRef selects a field of the pod: only annotations, labels, name, namespace and uid are supported. Required. */
   fieldRef?: ObjectFieldSelector
-  /** Selects a resource of the container: only resources limits and requests (limits.cpu, limits.memory, requests.cpu and requests.memory) are currently supported. */
+  /** resourceFieldRef selects a resource of the container: only resources limits and requests (limits.cpu, limits.memory, requests.cpu and requests.memory) are currently supported. */
   resourceFieldRef?: ResourceFieldSelector
-  /** Optional: mode bits used to set permissions on this file, must be an octal value between 0000 and 0777 or a decimal value between 0 and 511. YAML accepts both octal and decimal values, JSON requires decimal values for mode bits. If not specified, the volume defaultMode will be used. This might be in conflict with other options that affect the file mode, like fsGroup, and the result can be other mode bits set. */
+  /** mode is optional: mode bits used to set permissions on this file, must be an octal value between 0000 and 0777 or a decimal value between 0 and 511. YAML accepts both octal and decimal values, JSON requires decimal values for mode bits. If not specified, the volume defaultMode will be used. This might be in conflict with other options that affect the file mode, like fsGroup, and the result can be other mode bits set. */
   mode?: number
-  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   user?: number
 }
 
 /** DownwardAPIVolumeSource represents a volume containing downward API info. Downward API volumes support ownership management and SELinux relabeling. */
 export type DownwardAPIVolumeSource = {
-  /** Items is a list of downward API volume file */
+  /** items is a list of downward API volume file */
   items?: DownwardAPIVolumeFile[]
-  /** Optional: mode bits to use on created files by default. Must be a Optional: mode bits used to set permissions on created files by default. Must be an octal value between 0000 and 0777 or a decimal value between 0 and 511. YAML accepts both octal and decimal values, JSON requires decimal values for mode bits. Defaults to 0644. Directories within the path are not affected by this setting. This might be in conflict with other options that affect the file mode, like fsGroup, and the result can be other mode bits set. */
+  /** defaultMode is mode bits to use on created files by default. Must be a Optional: mode bits used to set permissions on created files by default. Must be an octal value between 0000 and 0777 or a decimal value between 0 and 511. YAML accepts both octal and decimal values, JSON requires decimal values for mode bits. Defaults to 0644. Directories within the path are not affected by this setting. This might be in conflict with other options that affect the file mode, like fsGroup, and the result can be other mode bits set. */
   defaultMode?: number
-  /** defaultUser is Optional: The owner UID of the created files by default. The defaultUser field is only used as a fallback when the item-level user field is unset. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** defaultUser is Optional: The owner UID of the created files by default. The defaultUser field is only used as a fallback when the item-level user field is unset. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   defaultUser?: number
 }
 
@@ -3164,7 +3289,7 @@ export type EmptyDirVolumeSource = {
   mode?: number
 }
 
-/** EndpointAddress is a tuple that describes single IP address. Deprecated: This API is deprecated in v1.33+. */
+/** EndpointAddress is a tuple that describes single IP address. */
 export type EndpointAddress = {
   /** The IP of this endpoint. May not be loopback (127.0.0.0/8 or ::1), link-local (169.254.0.0/16 or fe80::/10), or link-local multicast (224.0.0.0/24 or ff02::/16). */
   ip: string
@@ -3176,7 +3301,7 @@ export type EndpointAddress = {
   targetRef?: ObjectReference
 }
 
-/** EndpointPort is a tuple that describes a single port. Deprecated: This API is deprecated in v1.33+. */
+/** EndpointPort is a tuple that describes a single port. */
 export type EndpointPort = {
   /** The name of this port.  This must match the 'name' field in the corresponding ServicePort. Must be a DNS_LABEL. Optional only if one port is defined. */
   name?: string
@@ -3218,8 +3343,6 @@ export type EndpointPort = {
  *
  * 	a: [ 10.10.1.1:8675, 10.10.2.2:8675 ],
  * 	b: [ 10.10.1.1:309, 10.10.2.2:309 ]
- *
- * Deprecated: This API is deprecated in v1.33+.
  */
 export type EndpointSubset = {
   /** IP addresses which offer the related ports that are marked as ready. These endpoints should be considered safe for load balancers and clients to utilize. */
@@ -3246,8 +3369,6 @@ export type EndpointSubset = {
  * 	]
  *
  * Endpoints is a legacy API and does not contain information about all Service features. Use discoveryv1.EndpointSlice for complete information about Service endpoints.
- *
- * Deprecated: This API is deprecated in v1.33+. Use discoveryv1.EndpointSlice.
  */
 export type Endpoints = {
   /** Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds */
@@ -3262,35 +3383,35 @@ export type Endpoints = {
 
 /** EnvFromSource represents the source of a set of ConfigMaps or Secrets */
 export type EnvFromSource = {
-  /** Optional text to prepend to the name of each environment variable. May consist of any printable ASCII characters except '='. */
+  /** prefix is the text to prepend to the name of each environment variable. May consist of any printable ASCII characters except '='. */
   prefix?: string
-  /** The ConfigMap to select from */
+  /** configMapRef is the ConfigMap to select from */
   configMapRef?: ConfigMapEnvSource
-  /** The Secret to select from */
+  /** secretRef is the Secret to select from */
   secretRef?: SecretEnvSource
 }
 
 /** EnvVar represents an environment variable present in a Container. */
 export type EnvVar = {
-  /** Name of the environment variable. May consist of any printable ASCII characters except '='. */
+  /** name is the name of the environment variable. May consist of any printable ASCII characters except '='. */
   name: string
-  /** Variable references $(VAR_NAME) are expanded using the previously defined environment variables in the container and any service environment variables. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Defaults to "". */
+  /** value is the value of the environment variable. Variable references $(VAR_NAME) are expanded using the previously defined environment variables in the container and any service environment variables. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Defaults to "". */
   value?: string
-  /** Source for the environment variable's value. Cannot be used if value is not empty. */
+  /** valueFrom is the source for the environment variable's value. Cannot be used if value is not empty. */
   valueFrom?: EnvVarSource
 }
 
 /** EnvVarSource represents a source for the value of an EnvVar. */
 export type EnvVarSource = {
-  /** Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`, spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs. */
+  /** fieldRef selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`, spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs. */
   fieldRef?: ObjectFieldSelector
-  /** Selects a resource of the container: only resources limits and requests (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported. */
+  /** resourceFieldRef selects a resource of the container: only resources limits and requests (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported. */
   resourceFieldRef?: ResourceFieldSelector
-  /** Selects a key of a ConfigMap. */
+  /** configMapKeyRef selects a key of a ConfigMap. */
   configMapKeyRef?: ConfigMapKeySelector
-  /** Selects a key of a secret in the pod's namespace */
+  /** secretKeyRef selects a key of a secret in the pod's namespace */
   secretKeyRef?: SecretKeySelector
-  /** FileKeyRef selects a key of the env file. Requires the EnvFiles feature gate to be enabled. */
+  /** fileKeyRef selects a key of the env file. Requires the EnvFiles feature gate to be enabled. */
   fileKeyRef?: FileKeySelector
 }
 
@@ -3300,46 +3421,46 @@ export type EnvVarSource = {
  * To add an ephemeral container, use the ephemeralcontainers subresource of an existing Pod. Ephemeral containers may not be removed or restarted.
  */
 export type EphemeralContainer = {
-  /** Name of the ephemeral container specified as a DNS_LABEL. This name must be unique among all containers, init containers and ephemeral containers. */
+  /** name of the ephemeral container specified as a DNS_LABEL. This name must be unique among all containers, init containers and ephemeral containers. */
   name: string
-  /** Container image name. More info: https://kubernetes.io/docs/concepts/containers/images */
+  /** image is the container image name. More info: https://kubernetes.io/docs/concepts/containers/images */
   image?: string
-  /** Entrypoint array. Not executed within a shell. The image's ENTRYPOINT is used if this is not provided. Variable references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Cannot be updated. More info: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell */
+  /** command is the entrypoint array. Not executed within a shell. The image's ENTRYPOINT is used if this is not provided. Variable references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Cannot be updated. More info: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell */
   command?: string[]
-  /** Arguments to the entrypoint. The image's CMD is used if this is not provided. Variable references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Cannot be updated. More info: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell */
+  /** args are the arguments to the entrypoint. The image's CMD is used if this is not provided. Variable references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be resolved, the reference in the input string will be unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of whether the variable exists or not. Cannot be updated. More info: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell */
   args?: string[]
-  /** Container's working directory. If not specified, the container runtime's default will be used, which might be configured in the container image. Cannot be updated. */
+  /** workingDir is the container's working directory. If not specified, the container runtime's default will be used, which might be configured in the container image. Cannot be updated. */
   workingDir?: string
-  /** Ports are not allowed for ephemeral containers. */
+  /** ports are not allowed for ephemeral containers. */
   ports?: ContainerPort[]
-  /** List of sources to populate environment variables in the container. The keys defined within a source may consist of any printable ASCII characters except '='. When a key exists in multiple sources, the value associated with the last source will take precedence. Values defined by an Env with a duplicate key will take precedence. Cannot be updated. */
+  /** envFrom is the list of sources to populate environment variables in the container. The keys defined within a source may consist of any printable ASCII characters except '='. When a key exists in multiple sources, the value associated with the last source will take precedence. Values defined by an Env with a duplicate key will take precedence. Cannot be updated. */
   envFrom?: EnvFromSource[]
-  /** List of environment variables to set in the container. Cannot be updated. */
+  /** env is the list of environment variables to set in the container. Cannot be updated. */
   env?: EnvVar[]
-  /** Resources are not allowed for ephemeral containers. Ephemeral containers use spare resources already allocated to the pod. */
+  /** resources are not allowed for ephemeral containers. Ephemeral containers use spare resources already allocated to the pod. */
   resources?: ResourceRequirements
-  /** Resources resize policy for the container. */
+  /** resizePolicy is the resources resize policy for the container. */
   resizePolicy?: ContainerResizePolicy[]
-  /** Restart policy for the container to manage the restart behavior of each container within a pod. You cannot set this field on ephemeral containers. */
+  /** restartPolicy is the restart policy for the container to manage the restart behavior of each container within a pod. You cannot set this field on ephemeral containers. */
   restartPolicy?: string
-  /** Represents a list of rules to be checked to determine if the container should be restarted on exit. You cannot set this field on ephemeral containers. */
+  /** restartPolicyRules represents a list of rules to be checked to determine if the container should be restarted on exit. You cannot set this field on ephemeral containers. */
   restartPolicyRules?: ContainerRestartRule[]
-  /** Pod volumes to mount into the container's filesystem. Subpath mounts are not allowed for ephemeral containers. Cannot be updated. */
+  /** volumeMounts are the pod volumes to mount into the container's filesystem. Subpath mounts are not allowed for ephemeral containers. Cannot be updated. */
   volumeMounts?: VolumeMount[]
   /** volumeDevices is the list of block devices to be used by the container. */
   volumeDevices?: VolumeDevice[]
-  /** Probes are not allowed for ephemeral containers. */
+  /** livenessProbe is not allowed for ephemeral containers. */
   livenessProbe?: Probe
-  /** Probes are not allowed for ephemeral containers. */
+  /** readinessProbe is not allowed for ephemeral containers. */
   readinessProbe?: Probe
-  /** Probes are not allowed for ephemeral containers. */
+  /** startupProbe is not allowed for ephemeral containers. */
   startupProbe?: Probe
-  /** Lifecycle is not allowed for ephemeral containers. */
+  /** lifecycle is not allowed for ephemeral containers. */
   lifecycle?: Lifecycle
-  /** Optional: Path at which the file to which the container's termination message will be written is mounted into the container's filesystem. Message written is intended to be brief final status, such as an assertion failure message. Will be truncated by the node if greater than 4096 bytes. The total message length across all containers will be limited to 12kb. Defaults to /dev/termination-log. Cannot be updated. */
+  /** terminationMessagePath is the optional path at which the file to which the container's termination message will be written is mounted into the container's filesystem. Message written is intended to be brief final status, such as an assertion failure message. Will be truncated by the node if greater than 4096 bytes. The total message length across all containers will be limited to 12kb. Defaults to /dev/termination-log. Cannot be updated. */
   terminationMessagePath?: string
   /**
-   * Indicate how the termination message should be populated. File will use the contents of terminationMessagePath to populate the container status message on both success and failure. FallbackToLogsOnError will use the last chunk of container log output if the termination message file is empty and the container exited with an error. The log output is limited to 2048 bytes or 80 lines, whichever is smaller. Defaults to File. Cannot be updated.
+   * terminationMessagePolicy indicates how the termination message should be populated. File will use the contents of terminationMessagePath to populate the container status message on both success and failure. FallbackToLogsOnError will use the last chunk of container log output if the termination message file is empty and the container exited with an error. The log output is limited to 2048 bytes or 80 lines, whichever is smaller. Defaults to File. Cannot be updated.
    *
    * Possible enum values:
    *  - `"FallbackToLogsOnError"` will read the most recent contents of the container logs for the container status message when the container exits with an error and the terminationMessagePath has no contents.
@@ -3347,7 +3468,7 @@ export type EphemeralContainer = {
    */
   terminationMessagePolicy?: string
   /**
-   * Image pull policy. One of Always, Never, IfNotPresent. Defaults to Always if :latest tag is specified, or IfNotPresent otherwise. Cannot be updated. More info: https://kubernetes.io/docs/concepts/containers/images#updating-images
+   * imagePullPolicy is the image pull policy. One of Always, Never, IfNotPresent. Defaults to Always if :latest tag is specified, or IfNotPresent otherwise. Cannot be updated. More info: https://kubernetes.io/docs/concepts/containers/images#updating-images
    *
    * Possible enum values:
    *  - `"Always"` means that kubelet always attempts to pull the latest image. Container will fail If the pull fails.
@@ -3355,16 +3476,18 @@ export type EphemeralContainer = {
    *  - `"Never"` means that kubelet never pulls an image, but only uses a local image. Container will fail if the image isn't present
    */
   imagePullPolicy?: string
-  /** Optional: SecurityContext defines the security options the ephemeral container should be run with. If set, the fields of SecurityContext override the equivalent fields of PodSecurityContext. */
+  /** securityContext is optional: SecurityContext defines the security options the ephemeral container should be run with. If set, the fields of SecurityContext override the equivalent fields of PodSecurityContext. */
   securityContext?: SecurityContext
-  /** Whether this container should allocate a buffer for stdin in the container runtime. If this is not set, reads from stdin in the container will always result in EOF. Default is false. */
+  /** hostCgroupNamespace is not allowed for ephemeral containers. */
+  hostCgroupNamespace?: boolean
+  /** stdin indicates whether this container should allocate a buffer for stdin in the container runtime. If this is not set, reads from stdin in the container will always result in EOF. Default is false. */
   stdin?: boolean
-  /** Whether the container runtime should close the stdin channel after it has been opened by a single attach. When stdin is true the stdin stream will remain open across multiple attach sessions. If stdinOnce is set to true, stdin is opened on container start, is empty until the first client attaches to stdin, and then remains open and accepts data until the client disconnects, at which time stdin is closed and remains closed until the container is restarted. If this flag is false, a container processes that reads from stdin will never receive an EOF. Default is false */
+  /** stdinOnce indicates whether the container runtime should close the stdin channel after it has been opened by a single attach. When stdin is true the stdin stream will remain open across multiple attach sessions. If stdinOnce is set to true, stdin is opened on container start, is empty until the first client attaches to stdin, and then remains open and accepts data until the client disconnects, at which time stdin is closed and remains closed until the container is restarted. If this flag is false, a container processes that reads from stdin will never receive an EOF. Default is false */
   stdinOnce?: boolean
-  /** Whether this container should allocate a TTY for itself, also requires 'stdin' to be true. Default is false. */
+  /** tty indicates whether this container should allocate a TTY for itself, also requires 'stdin' to be true. Default is false. */
   tty?: boolean
   /**
-   * If set, the name of the container from PodSpec that this ephemeral container targets. The ephemeral container will be run in the namespaces (IPC, PID, etc) of this container. If not set then the ephemeral container uses the namespaces configured in the Pod spec.
+   * targetContainerName if set, the name of the container from PodSpec that this ephemeral container targets. The ephemeral container will be run in the namespaces (IPC, PID, etc) of this container. If not set then the ephemeral container uses the namespaces configured in the Pod spec.
    *
    * The container runtime must implement support for this feature. If the runtime does not support namespace targeting then the result of setting this field is undefined.
    */
@@ -3374,7 +3497,7 @@ export type EphemeralContainer = {
 /** Represents an ephemeral volume that is handled by a normal storage driver. */
 export type EphemeralVolumeSource = {
   /**
-   * Will be used to create a stand-alone PVC to provision the volume. The pod in which this EphemeralVolumeSource is embedded will be the owner of the PVC, i.e. the PVC will be deleted together with the pod.  The name of the PVC will be `<pod name>-<volume name>` where `<volume name>` is the name from the `PodSpec.Volumes` array entry. Pod validation will reject the pod if the concatenated name is not valid for a PVC (for example, too long).
+   * volumeClaimTemplate will be used to create a stand-alone PVC to provision the volume. The pod in which this EphemeralVolumeSource is embedded will be the owner of the PVC, i.e. the PVC will be deleted together with the pod.  The name of the PVC will be `<pod name>-<volume name>` where `<volume name>` is the name from the `PodSpec.Volumes` array entry. Pod validation will reject the pod if the concatenated name is not valid for a PVC (for example, too long).
    *
    * An existing PVC with that name that is not owned by the pod will *not* be used for the pod to avoid using an unrelated volume by mistake. Starting the pod is then blocked until the unrelated PVC is removed. If such a pre-created PVC is meant to be used by the pod, the PVC has to updated with an owner reference to the pod once the pod exists. Normally this should not be necessary, but it may be useful when manually reconstructing a broken cluster.
    *
@@ -3391,51 +3514,51 @@ export type Event = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata: ObjectMeta
-  /** The object that this event is about. */
+  /** involvedObject is the object that this event is about. */
   involvedObject: ObjectReference
-  /** This should be a short, machine understandable string that gives the reason for the transition into the object's current status. */
+  /** reason is a short, machine understandable string that gives the reason for the transition into the object's current status. */
   reason?: string
-  /** A human-readable description of the status of this operation. */
+  /** message is a human-readable description of the status of this operation. */
   message?: string
-  /** The component reporting this event. Should be a short machine understandable string. */
+  /** source is the component reporting this event. Should be a short machine understandable string. */
   source?: EventSource
-  /** The time at which the event was first recorded. (Time of server receipt is in TypeMeta.) */
+  /** firstTimestamp is the time at which the event was first recorded. (Time of server receipt is in TypeMeta.) */
   firstTimestamp?: string | null
-  /** The time at which the most recent occurrence of this event was recorded. */
+  /** lastTimestamp is the time at which the most recent occurrence of this event was recorded. */
   lastTimestamp?: string | null
-  /** The number of times this event has occurred. */
+  /** count is the number of times this event has occurred. */
   count?: number
-  /** Type of this event (Normal, Warning), new types could be added in the future */
+  /** type is the type of this event (Normal, Warning), new types could be added in the future */
   type?: string
-  /** Time when this Event was first observed. */
+  /** eventTime is the time when this Event was first observed. */
   eventTime?: string | null
-  /** Data about the Event series this event represents or nil if it's a singleton Event. */
+  /** series is data about the Event series this event represents or nil if it's a singleton Event. */
   series?: EventSeries
-  /** What action was taken/failed regarding to the Regarding object. */
+  /** action is what action was taken/failed regarding to the Regarding object. */
   action?: string
-  /** Optional secondary object for more complex actions. */
+  /** related is an optional secondary object for more complex actions. */
   related?: ObjectReference
-  /** Name of the controller that emitted this Event, e.g. `kubernetes.io/kubelet`. */
+  /** reportingComponent is the name of the controller that emitted this Event, e.g. `kubernetes.io/kubelet`. */
   reportingComponent?: string
-  /** ID of the controller instance, e.g. `kubelet-xyzf`. */
+  /** reportingInstance is the ID of the controller instance, e.g. `kubelet-xyzf`. */
   reportingInstance?: string
 }
 
 /** EventSeries contain information on series of events, i.e. thing that was/is happening continuously for some time. */
 export type EventSeries = {
-  /** Number of occurrences in this series up to the last heartbeat time */
+  /** count is the number of occurrences in this series up to the last heartbeat time */
   count?: number
-  /** Time of the last occurrence observed */
+  /** lastObservedTime is the time of the last occurrence observed */
   lastObservedTime?: string | null
 }
 
 /** EventSource contains information for an event. */
 export type EventSource = {
-  /** Component from which the event is generated. */
+  /** component from which the event is generated. */
   component?: string
-  /** Node name on which the event is generated. */
+  /** host name on which the event is generated. */
   host?: string
 }
 
@@ -3459,8 +3582,56 @@ export type EvictionResponder = {
 
 /** ExecAction describes a "run in container" action. */
 export type ExecAction = {
-  /** Command is the command line to execute inside the container, the working directory for the command  is root ('/') in the container's filesystem. The command is simply exec'd, it is not run inside a shell, so traditional shell instructions ('|', etc) won't work. To use a shell, you need to explicitly call out to that shell. Exit status of 0 is treated as live/healthy and non-zero is unhealthy. */
+  /** command is the command line to execute inside the container, the working directory for the command  is root ('/') in the container's filesystem. The command is simply exec'd, it is not run inside a shell, so traditional shell instructions ('|', etc) won't work. To use a shell, you need to explicitly call out to that shell. Exit status of 0 is treated as live/healthy and non-zero is unhealthy. */
   command?: string[]
+}
+
+/**
+ * ExtraNodeAllocatableResource describes node allocatable resources that are added to the resources of a pod or of one of its containers.
+ *
+ * A list that is not empty must satisfy:
+ *   - It has exactly one pod entry (empty containerName).
+ *   - Each container entry names an init or regular container.
+ *   - No two entries have the same containerName.
+ *   - In each entry, requests must not exceed limits for the resources that have both.
+ *   - The sum of the requests of the regular and sidecar container entries must not exceed the
+ *     pod entry's requests.
+ *   - The limits of each regular and sidecar container entry must not exceed the pod entry's limits
+ *     for the resources that the pod entry limits.
+ *
+ * Non-restartable init container entries are not checked against the pod entry, because the spec of the containers that run after them may already cover them.
+ *
+ * For DRA, the scheduler fills the entries from the `nodeAllocatableResources` of the devices allocated to the pod's claims:
+ *   - Each container entry, summed over the devices that the container uses:
+ *     `overhead.perContainer` in requests, and `mapping` + `overhead.perPod` +
+ *     `overhead.perContainer` in limits.
+ *   - The pod entry: `mapping` + `overhead.perPod`, summed over all devices, plus what the
+ *     container entries' requests add to the peak of the spec requests and limits.
+ *
+ * A container can use all the resources of its devices, while the pod entry caps the extra resources that the containers use together.
+ */
+export type ExtraNodeAllocatableResource = {
+  /** containerName is the name of the init or regular container that these resources are added to. An empty name marks the pod entry, whose requests and limits apply to the entire pod. */
+  containerName: string
+  /**
+   * requests are added to the requests of the pod or container, as described in containerName. A resource that is missing from requests counts as zero; it is not defaulted from limits. The kubelet applies them as follows: - Pod cgroup: the requests of the pod entry are added to the aggregate of the containers'
+   *   spec requests, unless the pod level resources (`spec.resources`) set the resource. That value
+   *   is then used as is and must already include the extra resources.
+   * - Container cgroup: the requests of the container entry are added to the container's spec
+   *   requests.
+   */
+  requests?: Record<string, string>
+  /**
+   * limits are added to the limits of the pod or container, as described in containerName. The kubelet applies them as follows: - Pod cgroup: the limits of the pod entry are added to the aggregate of the containers' spec
+   *   limits when they are set, unless the pod level resources (`spec.resources`) set the resource.
+   *   That value is then used as is and must already include the extra resources.
+   * - Container cgroup: the limits of the container entry are added to the container's spec limits.
+   *   For cpu and memory only when the container spec sets a limit; for hugepages also when it does
+   *   not, unless the pod level resources (`spec.resources`) set a hugepages limit.
+   * - Ephemeral-storage is not enforced through cgroups. The limits are added to the container's
+   *   and the pod's limits that kubelet eviction uses, when the spec sets one.
+   */
+  limits: Record<string, string>
 }
 
 /** Represents a Fibre Channel volume. Fibre Channel volumes can only be mounted as read/write once. Fibre Channel volumes support ownership management and SELinux relabeling. */
@@ -3479,14 +3650,14 @@ export type FCVolumeSource = {
 
 /** FileKeySelector selects a key of the env file. */
 export type FileKeySelector = {
-  /** The name of the volume mount containing the env file. */
+  /** volumeName is the name of the volume mount containing the env file. */
   volumeName: string
-  /** The path within the volume from which to select the file. Must be relative and may not contain the '..' path or start with '..'. */
+  /** path is the path within the volume from which to select the file. Must be relative and may not contain the '..' path or start with '..'. */
   path: string
-  /** The key within the env file. An invalid key will prevent the pod from starting. The keys defined within a source may consist of any printable ASCII characters except '='. During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters. */
+  /** key is the key within the env file. An invalid key will prevent the pod from starting. The keys defined within a source may consist of any printable ASCII characters except '='. During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters. */
   key: string
   /**
-   * Specify whether the file or its key must be defined. If the file or key does not exist, then the env var is not published. If optional is set to true and the specified key does not exist, the environment variable will not be set in the Pod's containers.
+   * optional specifies whether the file or its key must be defined. If the file or key does not exist, then the env var is not published. If optional is set to true and the specified key does not exist, the environment variable will not be set in the Pod's containers.
    *
    * If optional is set to false and the specified key does not exist, an error will be returned during Pod creation.
    */
@@ -3547,10 +3718,10 @@ export type GCEPersistentDiskVolumeSource = {
 
 /** GRPCAction specifies an action involving a GRPC service. */
 export type GRPCAction = {
-  /** Port number of the gRPC service. Number must be in the range 1 to 65535. */
+  /** port is the number of the gRPC service. Number must be in the range 1 to 65535. */
   port: number
   /**
-   * Service is the name of the service to place in the gRPC HealthCheckRequest (see https://github.com/grpc/grpc/blob/master/doc/health-checking.md).
+   * service is the name of the service to place in the gRPC HealthCheckRequest (see https://github.com/grpc/grpc/blob/master/doc/health-checking.md).
    *
    * If this is not specified, the default behavior is defined by gRPC.
    */
@@ -3568,7 +3739,7 @@ export type GRPCAction = {
 /**
  * Represents a volume that is populated with the contents of a git repository. Git repo volumes do not support ownership management. Git repo volumes support SELinux relabeling.
  *
- * DEPRECATED: GitRepo is deprecated. To provision a container with a git repo, mount an EmptyDir into an InitContainer that clones the repo using git, then mount the EmptyDir into the Pod's container.
+ * Deprecated: GitRepo is deprecated. To provision a container with a git repo, mount an EmptyDir into an InitContainer that clones the repo using git, then mount the EmptyDir into the Pod's container.
  */
 export type GitRepoVolumeSource = {
   /** repository is the URL */
@@ -3603,24 +3774,24 @@ export type GlusterfsVolumeSource = {
 
 /** HTTPGetAction describes an action based on HTTP Get requests. */
 export type HTTPGetAction = {
-  /** Path to access on the HTTP server. */
+  /** path is the path to access on the HTTP server. */
   path?: string
-  /** Name or number of the port to access on the container. Number must be in the range 1 to 65535. Name must be an IANA_SVC_NAME. */
+  /** port is the name or number of the port to access on the container. Number must be in the range 1 to 65535. Name must be an IANA_SVC_NAME. */
   port: number | string
-  /** Host name to connect to, defaults to the pod IP. You probably want to set "Host" in httpHeaders instead. */
+  /** host is the host name to connect to, defaults to the pod IP. You probably want to set "Host" in httpHeaders instead. */
   host?: string
   /**
-   * Scheme to use for connecting to the host. Defaults to HTTP.
+   * scheme is the scheme to use for connecting to the host. Defaults to HTTP.
    *
    * Possible enum values:
    *  - `"HTTP"` means that the scheme used will be http://
    *  - `"HTTPS"` means that the scheme used will be https://
    */
   scheme?: string
-  /** Custom headers to set in the request. HTTP allows repeated headers. */
+  /** httpHeaders are the custom headers to set in the request. HTTP allows repeated headers. */
   httpHeaders?: HTTPHeader[]
   /**
-   * Protocol selects the wire protocol for the probe connection. Nil defaults to HTTP/1.1.
+   * protocol selects the wire protocol for the probe connection. Nil defaults to HTTP/1.1.
    *
    * Possible enum values:
    *  - `"HTTP1"` uses HTTP/1.1 (the existing default).
@@ -3631,23 +3802,23 @@ export type HTTPGetAction = {
 
 /** HTTPHeader describes a custom header to be used in HTTP probes */
 export type HTTPHeader = {
-  /** The header field name. This will be canonicalized upon output, so case-variant names will be understood as the same header. */
+  /** name is the header field name. This will be canonicalized upon output, so case-variant names will be understood as the same header. */
   name: string
-  /** The header field value */
+  /** value is the header field value */
   value: string
 }
 
 /** HostAlias holds the mapping between IP and hostnames that will be injected as an entry in the pod's hosts file. */
 export type HostAlias = {
-  /** IP address of the host file entry. */
+  /** ip address of the host file entry. */
   ip: string
-  /** Hostnames for the above IP address. */
+  /** hostnames for the above IP address. */
   hostnames?: string[]
 }
 
 /** HostIP represents a single IP address allocated to the host. */
 export type HostIP = {
-  /** IP is the IP address assigned to the host */
+  /** ip is the IP address assigned to the host */
   ip: string
 }
 
@@ -3725,10 +3896,10 @@ export type ISCSIVolumeSource = {
 
 /** ImageVolumeSource represents a image volume resource. */
 export type ImageVolumeSource = {
-  /** Required: Image or artifact reference to be used. Behaves in the same way as pod.spec.containers[*].image. Pull secrets will be assembled in the same way as for the container image by looking up node credentials, SA image pull secrets, and pod spec image pull secrets. More info: https://kubernetes.io/docs/concepts/containers/images This field is optional to allow higher level config management to default or override container images in workload controllers like Deployments and StatefulSets. */
+  /** reference is required: Image or artifact reference to be used. Behaves in the same way as pod.spec.containers[*].image. Pull secrets will be assembled in the same way as for the container image by looking up node credentials, SA image pull secrets, and pod spec image pull secrets. More info: https://kubernetes.io/docs/concepts/containers/images This field is optional to allow higher level config management to default or override container images in workload controllers like Deployments and StatefulSets. */
   reference?: string
   /**
-   * Policy for pulling OCI objects. Possible values are: Always: the kubelet always attempts to pull the reference. Container creation will fail If the pull fails. Never: the kubelet never pulls the reference and only uses a local image or artifact. Container creation will fail if the reference isn't present. IfNotPresent: the kubelet pulls if the reference isn't already present on disk. Container creation will fail if the reference isn't present and the pull fails. Defaults to Always if :latest tag is specified, or IfNotPresent otherwise.
+   * pullPolicy is the policy for pulling OCI objects. Possible values are: Always: the kubelet always attempts to pull the reference. Container creation will fail If the pull fails. Never: the kubelet never pulls the reference and only uses a local image or artifact. Container creation will fail if the reference isn't present. IfNotPresent: the kubelet pulls if the reference isn't already present on disk. Container creation will fail if the reference isn't present and the pull fails. Defaults to Always if :latest tag is specified, or IfNotPresent otherwise.
    *
    * Possible enum values:
    *  - `"Always"` means that kubelet always attempts to pull the latest image. Container will fail If the pull fails.
@@ -3740,7 +3911,7 @@ export type ImageVolumeSource = {
 
 /** ImageVolumeStatus represents the image-based volume status. */
 export type ImageVolumeStatus = {
-  /** ImageRef is the digest of the image used for this volume. It should have a value that's similar to the pod's status.containerStatuses[i].imageID. The ImageRef length should not exceed 256 characters. */
+  /** imageRef is the digest of the image used for this volume. It should have a value that's similar to the pod's status.containerStatuses[i].imageID. The ImageRef length should not exceed 256 characters. */
   imageRef: string
 }
 
@@ -3752,18 +3923,18 @@ export type KeyToPath = {
   path: string
   /** mode is Optional: mode bits used to set permissions on this file. Must be an octal value between 0000 and 0777 or a decimal value between 0 and 511. YAML accepts both octal and decimal values, JSON requires decimal values for mode bits. If not specified, the volume defaultMode will be used. This might be in conflict with other options that affect the file mode, like fsGroup, and the result can be other mode bits set. */
   mode?: number
-  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   user?: number
 }
 
 /** Lifecycle describes actions that the management system should take in response to container lifecycle events. For the PostStart and PreStop lifecycle handlers, management of the container blocks until the action is complete, unless the container process fails, in which case the handler is aborted. */
 export type Lifecycle = {
-  /** PostStart is called immediately after a container is created. If the handler fails, the container is terminated and restarted according to its restart policy. Other management of the container blocks until the hook completes. More info: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/#container-hooks */
+  /** postStart is called immediately after a container is created. If the handler fails, the container is terminated and restarted according to its restart policy. Other management of the container blocks until the hook completes. More info: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/#container-hooks */
   postStart?: LifecycleHandler
-  /** PreStop is called immediately before a container is terminated due to an API request or management event such as liveness/startup probe failure, preemption, resource contention, etc. The handler is not called if the container crashes or exits. The Pod's termination grace period countdown begins before the PreStop hook is executed. Regardless of the outcome of the handler, the container will eventually terminate within the Pod's termination grace period (unless delayed by finalizers). Other management of the container blocks until the hook completes or until the termination grace period is reached. More info: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/#container-hooks */
+  /** preStop is called immediately before a container is terminated due to an API request or management event such as liveness/startup probe failure, preemption, resource contention, etc. The handler is not called if the container crashes or exits. The Pod's termination grace period countdown begins before the PreStop hook is executed. Regardless of the outcome of the handler, the container will eventually terminate within the Pod's termination grace period (unless delayed by finalizers). Other management of the container blocks until the hook completes or until the termination grace period is reached. More info: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/#container-hooks */
   preStop?: LifecycleHandler
   /**
-   * StopSignal defines which signal will be sent to a container when it is being stopped. If not specified, the default is defined by the container runtime in use. StopSignal can only be set for Pods with a non-empty .spec.os.name
+   * stopSignal defines which signal will be sent to a container when it is being stopped. If not specified, the default is defined by the container runtime in use. StopSignal can only be set for Pods with a non-empty .spec.os.name
    *
    * Possible enum values:
    *  - `"SIGABRT"`
@@ -3837,13 +4008,13 @@ export type Lifecycle = {
 
 /** LifecycleHandler defines a specific action that should be taken in a lifecycle hook. One and only one of the fields, except TCPSocket must be specified. */
 export type LifecycleHandler = {
-  /** Exec specifies a command to execute in the container. */
+  /** exec specifies a command to execute in the container. */
   exec?: ExecAction
-  /** HTTPGet specifies an HTTP GET request to perform. */
+  /** httpGet specifies an HTTP GET request to perform. */
   httpGet?: HTTPGetAction
-  /** Deprecated. TCPSocket is NOT supported as a LifecycleHandler and kept for backward compatibility. There is no validation of this field and lifecycle hooks will fail at runtime when it is specified. */
+  /** tcpSocket is NOT supported as a LifecycleHandler and kept for backward compatibility. There is no validation of this field and lifecycle hooks will fail at runtime when it is specified. Deprecated. */
   tcpSocket?: TCPSocketAction
-  /** Sleep represents a duration that the container should sleep. */
+  /** sleep represents a duration that the container should sleep. */
   sleep?: SleepAction
 }
 
@@ -3853,65 +4024,65 @@ export type LimitRange = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Spec defines the limits enforced. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec defines the limits enforced. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: LimitRangeSpec
 }
 
 /** LimitRangeItem defines a min/max usage limit for any resource that matches on kind. */
 export type LimitRangeItem = {
-  /** Type of resource that this limit applies to. */
+  /** type of resource that this limit applies to. */
   type: string
-  /** Max usage constraints on this kind by resource name. */
+  /** max usage constraints on this kind by resource name. */
   max?: Record<string, string>
-  /** Min usage constraints on this kind by resource name. */
+  /** min usage constraints on this kind by resource name. */
   min?: Record<string, string>
-  /** Default resource requirement limit value by resource name if resource limit is omitted. */
+  /** default specifies resource limit values by resource name. These are applied to containers which do not specify their own limits for those resources. */
   default?: Record<string, string>
-  /** DefaultRequest is the default resource requirement request value by resource name if resource request is omitted. */
+  /** defaultRequest specifies resource request values by resource name. These are applied to containers which do not specify their own requests for those resources. */
   defaultRequest?: Record<string, string>
-  /** MaxLimitRequestRatio if specified, the named resource must have a request and limit that are both non-zero where limit divided by request is less than or equal to the enumerated value; this represents the max burst for the named resource. */
+  /** maxLimitRequestRatio if specified, the named resource must have a request and limit that are both non-zero where limit divided by request is less than or equal to the enumerated value; this represents the max burst for the named resource. */
   maxLimitRequestRatio?: Record<string, string>
 }
 
 /** LimitRangeSpec defines a min/max usage limit for resources that match on kind. */
 export type LimitRangeSpec = {
-  /** Limits is the list of LimitRangeItem objects that are enforced. */
+  /** limits is the list of LimitRangeItem objects that are enforced. */
   limits?: LimitRangeItem[] | null
 }
 
 /** LinuxContainerUser represents user identity information in Linux containers */
 export type LinuxContainerUser = {
-  /** UID is the primary uid initially attached to the first process in the container */
+  /** uid is the primary uid initially attached to the first process in the container */
   uid: number
-  /** GID is the primary gid initially attached to the first process in the container */
+  /** gid is the primary gid initially attached to the first process in the container */
   gid: number
-  /** SupplementalGroups are the supplemental groups initially attached to the first process in the container */
+  /** supplementalGroups are the supplemental groups initially attached to the first process in the container */
   supplementalGroups?: number[]
 }
 
 /** LoadBalancerIngress represents the status of a load-balancer ingress point: traffic intended for the service should be sent to an ingress point. */
 export type LoadBalancerIngress = {
-  /** IP is set for load-balancer ingress points that are IP based (typically GCE or OpenStack load-balancers) */
+  /** ip is set for load-balancer ingress points that are IP based (typically GCE or OpenStack load-balancers) */
   ip?: string
-  /** Hostname is set for load-balancer ingress points that are DNS based (typically AWS load-balancers) */
+  /** hostname is set for load-balancer ingress points that are DNS based (typically AWS load-balancers) */
   hostname?: string
-  /** IPMode specifies how the load-balancer IP behaves, and may only be specified when the ip field is specified. Setting this to "VIP" indicates that traffic is delivered to the node with the destination set to the load-balancer's IP and port. Setting this to "Proxy" indicates that traffic is delivered to the node or pod with the destination set to the node's IP and node port or the pod's IP and port. Service implementations may use this information to adjust traffic routing. */
+  /** ipMode specifies how the load-balancer IP behaves, and may only be specified when the ip field is specified. Setting this to "VIP" indicates that traffic is delivered to the node with the destination set to the load-balancer's IP and port. Setting this to "Proxy" indicates that traffic is delivered to the node or pod with the destination set to the node's IP and node port or the pod's IP and port. Service implementations may use this information to adjust traffic routing. */
   ipMode?: string
-  /** Ports is a list of records of service ports If used, every port defined in the service should have an entry in it */
+  /** ports is a list of records of service ports If used, every port defined in the service should have an entry in it */
   ports?: PortStatus[]
 }
 
 /** LoadBalancerStatus represents the status of a load-balancer. */
 export type LoadBalancerStatus = {
-  /** Ingress is a list containing ingress points for the load-balancer. Traffic intended for the service should be sent to these ingress points. */
+  /** ingress is a list containing ingress points for the load-balancer. Traffic intended for the service should be sent to these ingress points. */
   ingress?: LoadBalancerIngress[]
 }
 
 /** LocalObjectReference contains enough information to let you locate the referenced object inside the same namespace. */
 export type LocalObjectReference = {
-  /** Name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
 }
 
@@ -3963,31 +4134,31 @@ export type Namespace = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Spec defines the behavior of the Namespace. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec defines the behavior of the Namespace. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: NamespaceSpec
-  /** Status describes the current status of a Namespace. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status describes the current status of a Namespace. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: NamespaceStatus
 }
 
 /** NamespaceCondition contains details about state of namespace. */
 export type NamespaceCondition = {
-  /** Type of namespace controller condition. */
+  /** type of namespace controller condition. */
   type: string
-  /** Status of the condition, one of True, False, Unknown. */
+  /** status of the condition, one of True, False, Unknown. */
   status: string
-  /** Last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** Unique, one-word, CamelCase reason for the condition's last transition. */
+  /** reason is the unique, one-word, CamelCase reason for the condition's last transition. */
   reason?: string
-  /** Human-readable message indicating details about last transition. */
+  /** message is a human-readable message indicating details about last transition. */
   message?: string
 }
 
 /** NamespaceSpec describes the attributes on a Namespace. */
 export type NamespaceSpec = {
-  /** Finalizers is an opaque list of values that must be empty to permanently remove object from storage. More info: https://kubernetes.io/docs/tasks/administer-cluster/namespaces/ */
+  /** finalizers is an opaque list of values that must be empty to permanently remove object from storage. More info: https://kubernetes.io/docs/tasks/administer-cluster/namespaces/ */
   finalizers?: string[]
 }
 
@@ -4011,91 +4182,61 @@ export type Node = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Spec defines the behavior of a node. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec defines the behavior of a node. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: NodeSpec
-  /** Most recently observed status of the node. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the most recently observed status of the node. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: NodeStatus
 }
 
 /** NodeAddress contains information for the node's address. */
 export type NodeAddress = {
-  /** Node address type, one of Hostname, ExternalIP or InternalIP. */
+  /** type is the node address type, one of Hostname, ExternalIP or InternalIP. */
   type: string
-  /** The node address. */
+  /** address is the node address. */
   address: string
 }
 
 /** Node affinity is a group of node affinity scheduling rules. */
 export type NodeAffinity = {
-  /** If the affinity requirements specified by this field are not met at scheduling time, the pod will not be scheduled onto the node. If the affinity requirements specified by this field cease to be met at some point during pod execution (e.g. due to an update), the system may or may not try to eventually evict the pod from its node. */
+  /** requiredDuringSchedulingIgnoredDuringExecution specifies that if the affinity requirements specified by this field are not met at scheduling time, the pod will not be scheduled onto the node. If the affinity requirements specified by this field cease to be met at some point during pod execution (e.g. due to an update), the system may or may not try to eventually evict the pod from its node. */
   requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector
-  /** The scheduler will prefer to schedule pods to nodes that satisfy the affinity expressions specified by this field, but it may choose a node that violates one or more of the expressions. The node that is most preferred is the one with the greatest sum of weights, i.e. for each node that meets all of the scheduling requirements (resource request, requiredDuringScheduling affinity expressions, etc.), compute a sum by iterating through the elements of this field and adding "weight" to the sum if the node matches the corresponding matchExpressions; the node(s) with the highest sum are the most preferred. */
+  /** preferredDuringSchedulingIgnoredDuringExecution specifies that the scheduler will prefer to schedule pods to nodes that satisfy the affinity expressions specified by this field, but it may choose a node that violates one or more of the expressions. The node that is most preferred is the one with the greatest sum of weights, i.e. for each node that meets all of the scheduling requirements (resource request, requiredDuringScheduling affinity expressions, etc.), compute a sum by iterating through the elements of this field and adding "weight" to the sum if the node matches the corresponding matchExpressions; the node(s) with the highest sum are the most preferred. */
   preferredDuringSchedulingIgnoredDuringExecution?: PreferredSchedulingTerm[]
-}
-
-/** NodeAllocatableMappedResources describes mapped node allocatable resource allocations. */
-export type NodeAllocatableMappedResources = {
-  /** Name is the name of the resource (e.g., cpu, memory). */
-  name: string
-  /** Quantity is the total node allocatable resource capacity allocated for the claim. This claim's allocated devices is shared by all the containers referencing the claim. Kubelet adds this value to both requests and limits at the pod-level cgroup, and to limits at the container-level cgroup for each container referencing the claim. */
-  quantity: string
-}
-
-/** NodeAllocatableOverheadResources describes auxiliary overhead resource allocations. */
-export type NodeAllocatableOverheadResources = {
-  /** Name is the name of the resource (e.g., cpu, memory). */
-  name: string
-  /** PerPod is the flat overhead quantity allocated per pod. Adding to each container limit allows individual containers to utilize the overhead, while the parent pod-level cgroup limit caps the total usage at the pod boundary where the overhead is accounted for exactly once. At least one of PerPod or PerContainer must be specified. Specifying neither is an invalid configuration. */
-  perPod?: string
-  /** PerContainer is the variable overhead quantity applied for each container referencing the claim. The container references are recorded in `nodeAllocatableResourceClaimStatuses.containers`. The total overhead quantity allocated for the claim is computed as: Quantity = PerPod + (PerContainer * NumReferences) Kubelet accounts for this overhead in cgroups: - Pod-level cgroup (requests and limits): Kubelet adds PerPod + (PerContainer * NumReferences). - Container-level cgroup (limits only): Kubelet adds PerPod + PerContainer for each referencing container. This allows any single container to access the pod-level overhead, while the parent cgroup caps the total usage to account for PerPod exactly once. At least one of PerPod or PerContainer must be specified. Specifying neither is an invalid configuration. */
-  perContainer?: string
-}
-
-/** NodeAllocatableResourceClaimStatus describes the status of node allocatable resources allocated via DRA. */
-export type NodeAllocatableResourceClaimStatus = {
-  /** ResourceClaimName is the resource claim referenced by the pod that resulted in this node allocatable resource allocation. */
-  resourceClaimName: string
-  /** Containers lists the names of all containers in this pod that reference the claim. */
-  containers?: string[]
-  /** Mapping contains allocations through devices mapped in the device spec's `nodeAllocatableResources[...].mapping` field. This is used by kubelet for pod level and container-level cgroup enforcement. */
-  mapping?: NodeAllocatableMappedResources[]
-  /** Overhead contains allocations through devices mapped in the device spec's `nodeAllocatableResources[...].overhead` field. This is used by kubelet for pod level and container-level cgroup enforcement. */
-  overhead?: NodeAllocatableOverheadResources[]
 }
 
 /** NodeCondition contains condition information for a node. */
 export type NodeCondition = {
-  /** Type of node condition. */
+  /** type is the type of node condition. */
   type: string
-  /** Status of the condition, one of True, False, Unknown. */
+  /** status is the status of the condition, one of True, False, Unknown. */
   status: string
-  /** Last time we got an update on a given condition. */
+  /** lastHeartbeatTime is the last time we got an update on a given condition. */
   lastHeartbeatTime?: string | null
-  /** Last time the condition transit from one status to another. */
+  /** lastTransitionTime is the last time the condition transit from one status to another. */
   lastTransitionTime?: string | null
-  /** (brief) reason for the condition's last transition. */
+  /** reason is the (brief) reason for the condition's last transition. */
   reason?: string
-  /** Human readable message indicating details about last transition. */
+  /** message is a human readable message indicating details about last transition. */
   message?: string
 }
 
 /** NodeConfigSource specifies a source of node configuration. Exactly one subfield (excluding metadata) must be non-nil. This API is deprecated since 1.22 */
 export type NodeConfigSource = {
-  /** ConfigMap is a reference to a Node's ConfigMap */
+  /** configMap is a reference to a Node's ConfigMap */
   configMap?: ConfigMapNodeConfigSource
 }
 
 /** NodeConfigStatus describes the status of the config assigned by Node.Spec.ConfigSource. */
 export type NodeConfigStatus = {
-  /** Assigned reports the checkpointed config the node will try to use. When Node.Spec.ConfigSource is updated, the node checkpoints the associated config payload to local disk, along with a record indicating intended config. The node refers to this record to choose its config checkpoint, and reports this record in Assigned. Assigned only updates in the status after the record has been checkpointed to disk. When the Kubelet is restarted, it tries to make the Assigned config the Active config by loading and validating the checkpointed payload identified by Assigned. */
+  /** assigned reports the checkpointed config the node will try to use. When Node.Spec.ConfigSource is updated, the node checkpoints the associated config payload to local disk, along with a record indicating intended config. The node refers to this record to choose its config checkpoint, and reports this record in Assigned. Assigned only updates in the status after the record has been checkpointed to disk. When the Kubelet is restarted, it tries to make the Assigned config the Active config by loading and validating the checkpointed payload identified by Assigned. */
   assigned?: NodeConfigSource
-  /** Active reports the checkpointed config the node is actively using. Active will represent either the current version of the Assigned config, or the current LastKnownGood config, depending on whether attempting to use the Assigned config results in an error. */
+  /** active reports the checkpointed config the node is actively using. Active will represent either the current version of the Assigned config, or the current LastKnownGood config, depending on whether attempting to use the Assigned config results in an error. */
   active?: NodeConfigSource
-  /** LastKnownGood reports the checkpointed config the node will fall back to when it encounters an error attempting to use the Assigned config. The Assigned config becomes the LastKnownGood config when the node determines that the Assigned config is stable and correct. This is currently implemented as a 10-minute soak period starting when the local record of Assigned config is updated. If the Assigned config is Active at the end of this period, it becomes the LastKnownGood. Note that if Spec.ConfigSource is reset to nil (use local defaults), the LastKnownGood is also immediately reset to nil, because the local default config is always assumed good. You should not make assumptions about the node's method of determining config stability and correctness, as this may change or become configurable in the future. */
+  /** lastKnownGood reports the checkpointed config the node will fall back to when it encounters an error attempting to use the Assigned config. The Assigned config becomes the LastKnownGood config when the node determines that the Assigned config is stable and correct. This is currently implemented as a 10-minute soak period starting when the local record of Assigned config is updated. If the Assigned config is Active at the end of this period, it becomes the LastKnownGood. Note that if Spec.ConfigSource is reset to nil (use local defaults), the LastKnownGood is also immediately reset to nil, because the local default config is always assumed good. You should not make assumptions about the node's method of determining config stability and correctness, as this may change or become configurable in the future. */
   lastKnownGood?: NodeConfigSource
-  /** Error describes any problems reconciling the Spec.ConfigSource to the Active config. Errors may occur, for example, attempting to checkpoint Spec.ConfigSource to the local Assigned record, attempting to checkpoint the payload associated with Spec.ConfigSource, attempting to load or validate the Assigned config, etc. Errors may occur at different points while syncing config. Earlier errors (e.g. download or checkpointing errors) will not result in a rollback to LastKnownGood, and may resolve across Kubelet retries. Later errors (e.g. loading or validating a checkpointed config) will result in a rollback to LastKnownGood. In the latter case, it is usually possible to resolve the error by fixing the config assigned in Spec.ConfigSource. You can find additional information for debugging by searching the error message in the Kubelet log. Error is a human-readable description of the error state; machines can check whether or not Error is empty, but should not rely on the stability of the Error text across Kubelet versions. */
+  /** error describes any problems reconciling the Spec.ConfigSource to the Active config. Errors may occur, for example, attempting to checkpoint Spec.ConfigSource to the local Assigned record, attempting to checkpoint the payload associated with Spec.ConfigSource, attempting to load or validate the Assigned config, etc. Errors may occur at different points while syncing config. Earlier errors (e.g. download or checkpointing errors) will not result in a rollback to LastKnownGood, and may resolve across Kubelet retries. Later errors (e.g. loading or validating a checkpointed config) will result in a rollback to LastKnownGood. In the latter case, it is usually possible to resolve the error by fixing the config assigned in Spec.ConfigSource. You can find additional information for debugging by searching the error message in the Kubelet log. Error is a human-readable description of the error state; machines can check whether or not Error is empty, but should not rely on the stability of the Error text across Kubelet versions. */
   error?: string
 }
 
@@ -4107,44 +4248,46 @@ export type NodeDaemonEndpoints = {
 
 /** NodeFeatures describes the set of features implemented by the CRI implementation. The features contained in the NodeFeatures should depend only on the cri implementation independent of runtime handlers. */
 export type NodeFeatures = {
-  /** SupplementalGroupsPolicy is set to true if the runtime supports SupplementalGroupsPolicy and ContainerUser. */
+  /** supplementalGroupsPolicy is set to true if the runtime supports SupplementalGroupsPolicy and ContainerUser. */
   supplementalGroupsPolicy?: boolean
 }
 
 /** NodePodPreemptionPolicy defines the node-level policies governing preemption for pods on this node. */
 export type NodePodPreemptionPolicy = {
-  /** DisableResizePreemption lists the owners (e.g., autoscalers, operators, administrators) that have requested to disable scheduler and Kubelet preemption for in-place pod resize on this node. If this list is non-empty, resize-induced preemption is disabled on this node. This is an alpha field and requires enabling the InPlacePodVerticalScalingSchedulerPreemption feature gate. */
+  /** disableResizePreemption lists the owners (e.g., autoscalers, operators, administrators) that have requested to disable scheduler and Kubelet preemption for in-place pod resize on this node. If this list is non-empty, resize-induced preemption is disabled on this node. This is a beta field and requires the InPlacePodVerticalScalingSchedulerPreemption feature gate to be enabled (enabled by default). */
   disableResizePreemption?: string[]
 }
 
 /** NodeRuntimeHandler is a set of runtime handler information. */
 export type NodeRuntimeHandler = {
-  /** Runtime handler name. Empty for the default runtime handler. */
+  /** name is the runtime handler name. Empty for the default runtime handler. */
   name?: string
-  /** Supported features. */
+  /** features is the set of supported features. */
   features?: NodeRuntimeHandlerFeatures
 }
 
 /** NodeRuntimeHandlerFeatures is a set of features implemented by the runtime handler. */
 export type NodeRuntimeHandlerFeatures = {
-  /** RecursiveReadOnlyMounts is set to true if the runtime handler supports RecursiveReadOnlyMounts. */
+  /** recursiveReadOnlyMounts is set to true if the runtime handler supports RecursiveReadOnlyMounts. */
   recursiveReadOnlyMounts?: boolean
-  /** UserNamespaces is set to true if the runtime handler supports UserNamespaces, including for volumes. */
+  /** userNamespaces is set to true if the runtime handler supports UserNamespaces, including for volumes. */
   userNamespaces?: boolean
+  /** cgroupNamespaces is set to true if the runtime handler supports specifying whether to use the host cgroup namespace for privileged and non-privileged containers. */
+  cgroupNamespaces?: boolean
 }
 
 /** A node selector represents the union of the results of one or more label queries over a set of nodes; that is, it represents the OR of the selectors represented by the node selector terms. */
 export type NodeSelector = {
-  /** Required. A list of node selector terms. The terms are ORed. */
+  /** nodeSelectorTerms is a list of node selector terms. The terms are ORed. Required. A list of node selector terms. The terms are ORed. */
   nodeSelectorTerms: NodeSelectorTerm[]
 }
 
 /** A node selector requirement is a selector that contains values, a key, and an operator that relates the key and values. */
 export type NodeSelectorRequirement = {
-  /** The label key that the selector applies to. */
+  /** key is the label key that the selector applies to. */
   key: string
   /**
-   * Represents a key's relationship to a set of values. Valid operators are In, NotIn, Exists, DoesNotExist. Gt, and Lt.
+   * operator represents a key's relationship to a set of values. Valid operators are In, NotIn, Exists, DoesNotExist. Gt, and Lt.
    *
    * Possible enum values:
    *  - `"DoesNotExist"`
@@ -4155,35 +4298,35 @@ export type NodeSelectorRequirement = {
    *  - `"NotIn"`
    */
   operator: string
-  /** An array of string values. If the operator is In or NotIn, the values array must be non-empty. If the operator is Exists or DoesNotExist, the values array must be empty. If the operator is Gt or Lt, the values array must have a single element, which will be interpreted as an integer. This array is replaced during a strategic merge patch. */
+  /** values is an array of string values. If the operator is In or NotIn, the values array must be non-empty. If the operator is Exists or DoesNotExist, the values array must be empty. If the operator is Gt or Lt, the values array must have a single element, which will be interpreted as an integer. This array is replaced during a strategic merge patch. */
   values?: string[]
 }
 
 /** A null or empty node selector term matches no objects. The requirements of them are ANDed. The TopologySelectorTerm type implements a subset of the NodeSelectorTerm. */
 export type NodeSelectorTerm = {
-  /** A list of node selector requirements by node's labels. */
+  /** matchExpressions is a list of node selector requirements by node's labels. */
   matchExpressions?: NodeSelectorRequirement[]
-  /** A list of node selector requirements by node's fields. */
+  /** matchFields is a list of node selector requirements by node's fields. */
   matchFields?: NodeSelectorRequirement[]
 }
 
 /** NodeSpec describes the attributes that a node is created with. */
 export type NodeSpec = {
-  /** PodCIDR represents the pod IP range assigned to the node. */
+  /** podCIDR represents the pod IP range assigned to the node. */
   podCIDR?: string
   /** podCIDRs represents the IP ranges assigned to the node for usage by Pods on that node. If this field is specified, the 0th entry must match the podCIDR field. It may contain at most 1 value for each of IPv4 and IPv6. */
   podCIDRs?: string[]
-  /** ID of the node assigned by the cloud provider in the format: <ProviderName>://<ProviderSpecificNodeID> */
+  /** providerID is the ID of the node assigned by the cloud provider in the format: <ProviderName>://<ProviderSpecificNodeID> */
   providerID?: string
-  /** Unschedulable controls node schedulability of new pods. By default, node is schedulable. More info: https://kubernetes.io/docs/concepts/nodes/node/#manual-node-administration */
+  /** unschedulable controls node schedulability of new pods. By default, node is schedulable. More info: https://kubernetes.io/docs/concepts/nodes/node/#manual-node-administration */
   unschedulable?: boolean
-  /** If specified, the node's taints. */
+  /** taints if specified, is the node's taints. */
   taints?: Taint[]
-  /** Deprecated: Previously used to specify the source of the node's configuration for the DynamicKubeletConfig feature. This feature is removed. */
+  /** configSource previously used to specify the source of the node's configuration for the DynamicKubeletConfig feature. Deprecated. This feature is removed. */
   configSource?: NodeConfigSource
-  /** Deprecated. Not all kubelets will set this field. Remove field after 1.13. see: https://issues.k8s.io/61966 */
+  /** externalID is deprecated. Not all kubelets will set this field. Remove field after 1.13. see: https://issues.k8s.io/61966 */
   externalID?: string
-  /** PodPreemptionPolicy controls the node-level preemption behaviors for pods on this node. This is an alpha field and requires enabling the InPlacePodVerticalScalingSchedulerPreemption feature gate. */
+  /** podPreemptionPolicy controls the node-level preemption behaviors for pods on this node. This is a beta field and requires the InPlacePodVerticalScalingSchedulerPreemption feature gate to be enabled (enabled by default). */
   podPreemptionPolicy?: NodePodPreemptionPolicy
 }
 
@@ -4228,61 +4371,61 @@ export type NodeStatus = {
 
 /** NodeSwapStatus represents swap memory information. */
 export type NodeSwapStatus = {
-  /** Total amount of swap memory in bytes. */
+  /** capacity is the total amount of swap memory in bytes. */
   capacity?: number
 }
 
 /** NodeSystemInfo is a set of ids/uuids to uniquely identify the node. */
 export type NodeSystemInfo = {
-  /** MachineID reported by the node. For unique machine identification in the cluster this field is preferred. Learn more from man(5) machine-id: http://man7.org/linux/man-pages/man5/machine-id.5.html */
+  /** machineID reported by the node. For unique machine identification in the cluster this field is preferred. Learn more from man(5) machine-id: http://man7.org/linux/man-pages/man5/machine-id.5.html */
   machineID: string
-  /** SystemUUID reported by the node. For unique machine identification MachineID is preferred. This field is specific to Red Hat hosts https://access.redhat.com/documentation/en-us/red_hat_subscription_management/1/html/rhsm/uuid */
+  /** systemUUID reported by the node. For unique machine identification MachineID is preferred. This field is specific to Red Hat hosts https://access.redhat.com/documentation/en-us/red_hat_subscription_management/1/html/rhsm/uuid */
   systemUUID: string
-  /** Boot ID reported by the node. */
+  /** bootID reported by the node. */
   bootID: string
-  /** Kernel Version reported by the node from 'uname -r' (e.g. 3.16.0-0.bpo.4-amd64). */
+  /** kernelVersion is kernel Version reported by the node from 'uname -r' (e.g. 3.16.0-0.bpo.4-amd64). */
   kernelVersion: string
-  /** OS Image reported by the node from /etc/os-release (e.g. Debian GNU/Linux 7 (wheezy)). */
+  /** osImage reported by the node from /etc/os-release (e.g. Debian GNU/Linux 7 (wheezy)). */
   osImage: string
-  /** ContainerRuntime Version reported by the node through runtime remote API (e.g. containerd://1.4.2). */
+  /** containerRuntimeVersion reported by the node through runtime remote API (e.g. containerd://1.4.2). */
   containerRuntimeVersion: string
-  /** Kubelet Version reported by the node. */
+  /** kubeletVersion reported by the node. */
   kubeletVersion: string
-  /** Deprecated: KubeProxy Version reported by the node. */
+  /** kubeProxyVersion reported by the node, deprecated. */
   kubeProxyVersion: string
-  /** The Operating System reported by the node */
+  /** operatingSystem reported by the node. */
   operatingSystem: string
-  /** The Architecture reported by the node */
+  /** architecture reported by the node. */
   architecture: string
-  /** Swap Info reported by the node. */
+  /** swap reported by the node. */
   swap?: NodeSwapStatus
-  /** Whether the node is running in a user namespace. */
+  /** runningInUserNamespace indicates whether the node is running in a user namespace. */
   runningInUserNamespace?: boolean
 }
 
 /** ObjectFieldSelector selects an APIVersioned field of an object. */
 export type ObjectFieldSelector = {
-  /** Version of the schema the FieldPath is written in terms of, defaults to "v1". */
+  /** apiVersion is the version of the schema the FieldPath is written in terms of, defaults to "v1". */
   apiVersion?: string
-  /** Path of the field to select in the specified API version. */
+  /** fieldPath is the path of the field to select in the specified API version. */
   fieldPath: string
 }
 
 /** ObjectReference contains enough information to let you inspect or modify the referred object. */
 export type ObjectReference = {
-  /** Kind of the referent. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds */
+  /** kind of the referent. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds */
   kind?: string
-  /** Namespace of the referent. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/ */
+  /** namespace of the referent. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/ */
   namespace?: string
-  /** Name of the referent. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
-  /** UID of the referent. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#uids */
+  /** uid of the referent. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#uids */
   uid?: string
-  /** API version of the referent. */
+  /** apiVersion is API version of the referent. */
   apiVersion?: string
-  /** Specific resourceVersion to which this reference is made, if any. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency */
+  /** resourceVersion is the specific resourceVersion to which this reference is made, if any. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency */
   resourceVersion?: string
-  /** If referring to a piece of an object instead of an entire object, this string should contain a valid JSON/Go field access statement, such as desiredState.manifest.containers[2]. For example, if the object reference is to a container within a pod, this would take on a value like: "spec.containers{name}" (where "name" refers to the name of the container that triggered the event) or if no container name is specified "spec.containers[2]" (container with index 2 in this pod). This syntax is chosen only to have some well-defined way of referencing a part of an object. */
+  /** fieldPath if referring to a piece of an object instead of an entire object, this string should contain a valid JSON/Go field access statement, such as desiredState.manifest.containers[2]. For example, if the object reference is to a container within a pod, this would take on a value like: "spec.containers{name}" (where "name" refers to the name of the container that triggered the event) or if no container name is specified "spec.containers[2]" (container with index 2 in this pod). This syntax is chosen only to have some well-defined way of referencing a part of an object. */
   fieldPath?: string
 }
 
@@ -4292,7 +4435,7 @@ export type PersistentVolume = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
   /** spec defines a specification of a persistent volume owned by the cluster. Provisioned by an administrator. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistent-volumes */
   spec?: PersistentVolumeSpec
@@ -4306,7 +4449,7 @@ export type PersistentVolumeClaim = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
   /** spec defines the desired characteristics of a volume requested by a pod author. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims */
   spec?: PersistentVolumeClaimSpec
@@ -4316,9 +4459,9 @@ export type PersistentVolumeClaim = {
 
 /** PersistentVolumeClaimCondition contains details about state of pvc */
 export type PersistentVolumeClaimCondition = {
-  /** Type is the type of the condition. More info: https://kubernetes.io/docs/reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/#:~:text=set%20to%20%27ResizeStarted%27.-,PersistentVolumeClaimCondition,-contains%20details%20about */
+  /** type is the type of the condition. More info: https://kubernetes.io/docs/reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/#:~:text=set%20to%20%27ResizeStarted%27.-,PersistentVolumeClaimCondition,-contains%20details%20about */
   type: string
-  /** Status is the status of the condition. Can be True, False, Unknown. More info: https://kubernetes.io/docs/reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/#:~:text=state%20of%20pvc-,conditions.status,-(string)%2C%20required */
+  /** status is the status of the condition. Can be True, False, Unknown. More info: https://kubernetes.io/docs/reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/#:~:text=state%20of%20pvc-,conditions.status,-(string)%2C%20required */
   status: string
   /** lastProbeTime is the time we probed the condition. */
   lastProbeTime?: string | null
@@ -4431,15 +4574,15 @@ export type PersistentVolumeClaimStatus = {
   currentVolumeAttributesClassName?: string
   /** ModifyVolumeStatus represents the status object of ControllerModifyVolume operation. When this is unset, there is no ModifyVolume operation being attempted. */
   modifyVolumeStatus?: ModifyVolumeStatus
-  /** healthStatus contains the latest controller-reported health information for the volume bound to this claim. */
+  /** healthStatus contains the latest controller-reported health information for the volume bound to this claim. This is an alpha field and requires enabling the CSIVolumeHealth feature gate. */
   healthStatus?: VolumeHealthStatus
 }
 
 /** PersistentVolumeClaimTemplate is used to produce PersistentVolumeClaim objects as part of an EphemeralVolumeSource. */
 export type PersistentVolumeClaimTemplate = {
-  /** May contain labels and annotations that will be copied into the PVC when creating it. No other fields are allowed and will be rejected during validation. */
+  /** metadata may contain labels and annotations that will be copied into the PVC when creating it. No other fields are allowed and will be rejected during validation. */
   metadata?: ObjectMeta
-  /** The specification for the PersistentVolumeClaim. The entire content is copied unchanged into the PVC that gets created from this template. The same fields as in a PersistentVolumeClaim are also valid here. */
+  /** spec is the specification for the PersistentVolumeClaim. The entire content is copied unchanged into the PVC that gets created from this template. The same fields as in a PersistentVolumeClaim are also valid here. */
   spec: PersistentVolumeClaimSpec
 }
 
@@ -4455,47 +4598,111 @@ export type PersistentVolumeClaimVolumeSource = {
 export type PersistentVolumeSpec = {
   /** capacity is the description of the persistent volume's resources and capacity. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#capacity */
   capacity?: Record<string, string>
-  /** gcePersistentDisk represents a GCE Disk resource that is attached to a kubelet's host machine and then exposed to the pod. Provisioned by an admin. Deprecated: GCEPersistentDisk is deprecated. All operations for the in-tree gcePersistentDisk type are redirected to the pd.csi.storage.gke.io CSI driver. More info: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk */
+  /**
+   * gcePersistentDisk represents a GCE Disk resource that is attached to a kubelet's host machine and then exposed to the pod. Provisioned by an admin.
+   *
+   * Deprecated: GCEPersistentDisk is deprecated. All operations for the in-tree gcePersistentDisk type are redirected to the pd.csi.storage.gke.io CSI driver. More info: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk
+   */
   gcePersistentDisk?: GCEPersistentDiskVolumeSource
-  /** awsElasticBlockStore represents an AWS Disk resource that is attached to a kubelet's host machine and then exposed to the pod. Deprecated: AWSElasticBlockStore is deprecated. All operations for the in-tree awsElasticBlockStore type are redirected to the ebs.csi.aws.com CSI driver. More info: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore */
+  /**
+   * awsElasticBlockStore represents an AWS Disk resource that is attached to a kubelet's host machine and then exposed to the pod.
+   *
+   * Deprecated: AWSElasticBlockStore is deprecated. All operations for the in-tree awsElasticBlockStore type are redirected to the ebs.csi.aws.com CSI driver. More info: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore
+   */
   awsElasticBlockStore?: AWSElasticBlockStoreVolumeSource
   /** hostPath represents a directory on the host. Provisioned by a developer or tester. This is useful for single-node development and testing only! On-host storage is not supported in any way and WILL NOT WORK in a multi-node cluster. More info: https://kubernetes.io/docs/concepts/storage/volumes#hostpath */
   hostPath?: HostPathVolumeSource
-  /** glusterfs represents a Glusterfs volume that is attached to a host and exposed to the pod. Provisioned by an admin. Deprecated: Glusterfs is deprecated and the in-tree glusterfs type is no longer supported. More info: https://examples.k8s.io/volumes/glusterfs/README.md */
+  /**
+   * glusterfs represents a Glusterfs volume that is attached to a host and exposed to the pod. Provisioned by an admin.
+   *
+   * Deprecated: Glusterfs is deprecated and the in-tree glusterfs type is no longer supported. More info: https://examples.k8s.io/volumes/glusterfs/README.md
+   */
   glusterfs?: GlusterfsPersistentVolumeSource
   /** nfs represents an NFS mount on the host. Provisioned by an admin. More info: https://kubernetes.io/docs/concepts/storage/volumes#nfs */
   nfs?: NFSVolumeSource
-  /** rbd represents a Rados Block Device mount on the host that shares a pod's lifetime. Deprecated: RBD is deprecated and the in-tree rbd type is no longer supported. More info: https://examples.k8s.io/volumes/rbd/README.md */
+  /**
+   * rbd represents a Rados Block Device mount on the host that shares a pod's lifetime.
+   *
+   * Deprecated: RBD is deprecated and the in-tree rbd type is no longer supported. More info: https://examples.k8s.io/volumes/rbd/README.md
+   */
   rbd?: RBDPersistentVolumeSource
   /** iscsi represents an ISCSI Disk resource that is attached to a kubelet's host machine and then exposed to the pod. Provisioned by an admin. */
   iscsi?: ISCSIPersistentVolumeSource
-  /** cinder represents a cinder volume attached and mounted on kubelets host machine. Deprecated: Cinder is deprecated. All operations for the in-tree cinder type are redirected to the cinder.csi.openstack.org CSI driver. More info: https://examples.k8s.io/mysql-cinder-pd/README.md */
+  /**
+   * cinder represents a cinder volume attached and mounted on kubelets host machine.
+   *
+   * Deprecated: Cinder is deprecated. All operations for the in-tree cinder type are redirected to the cinder.csi.openstack.org CSI driver. More info: https://examples.k8s.io/mysql-cinder-pd/README.md
+   */
   cinder?: CinderPersistentVolumeSource
-  /** cephFS represents a Ceph FS mount on the host that shares a pod's lifetime. Deprecated: CephFS is deprecated and the in-tree cephfs type is no longer supported. */
+  /**
+   * cephfs represents a Ceph FS mount on the host that shares a pod's lifetime.
+   *
+   * Deprecated: CephFS is deprecated and the in-tree cephfs type is no longer supported.
+   */
   cephfs?: CephFSPersistentVolumeSource
   /** fc represents a Fibre Channel resource that is attached to a kubelet's host machine and then exposed to the pod. */
   fc?: FCVolumeSource
-  /** flocker represents a Flocker volume attached to a kubelet's host machine and exposed to the pod for its usage. This depends on the Flocker control service being running. Deprecated: Flocker is deprecated and the in-tree flocker type is no longer supported. */
+  /**
+   * flocker represents a Flocker volume attached to a kubelet's host machine and exposed to the pod for its usage. This depends on the Flocker control service being running.
+   *
+   * Deprecated: Flocker is deprecated and the in-tree flocker type is no longer supported.
+   */
   flocker?: FlockerVolumeSource
-  /** flexVolume represents a generic volume resource that is provisioned/attached using an exec based plugin. Deprecated: FlexVolume is deprecated. Consider using a CSIDriver instead. */
+  /**
+   * flexVolume represents a generic volume resource that is provisioned/attached using an exec based plugin.
+   *
+   * Deprecated: FlexVolume is deprecated. Consider using a CSIDriver instead.
+   */
   flexVolume?: FlexPersistentVolumeSource
-  /** azureFile represents an Azure File Service mount on the host and bind mount to the pod. Deprecated: AzureFile is deprecated. All operations for the in-tree azureFile type are redirected to the file.csi.azure.com CSI driver. */
+  /**
+   * azureFile represents an Azure File Service mount on the host and bind mount to the pod.
+   *
+   * Deprecated: AzureFile is deprecated. All operations for the in-tree azureFile type are redirected to the file.csi.azure.com CSI driver.
+   */
   azureFile?: AzureFilePersistentVolumeSource
-  /** vsphereVolume represents a vSphere volume attached and mounted on kubelets host machine. Deprecated: VsphereVolume is deprecated. All operations for the in-tree vsphereVolume type are redirected to the csi.vsphere.vmware.com CSI driver. */
+  /**
+   * vsphereVolume represents a vSphere volume attached and mounted on kubelets host machine.
+   *
+   * Deprecated: VsphereVolume is deprecated. All operations for the in-tree vsphereVolume type are redirected to the csi.vsphere.vmware.com CSI driver.
+   */
   vsphereVolume?: VsphereVirtualDiskVolumeSource
-  /** quobyte represents a Quobyte mount on the host that shares a pod's lifetime. Deprecated: Quobyte is deprecated and the in-tree quobyte type is no longer supported. */
+  /**
+   * quobyte represents a Quobyte mount on the host that shares a pod's lifetime.
+   *
+   * Deprecated: Quobyte is deprecated and the in-tree quobyte type is no longer supported.
+   */
   quobyte?: QuobyteVolumeSource
-  /** azureDisk represents an Azure Data Disk mount on the host and bind mount to the pod. Deprecated: AzureDisk is deprecated. All operations for the in-tree azureDisk type are redirected to the disk.csi.azure.com CSI driver. */
+  /**
+   * azureDisk represents an Azure Data Disk mount on the host and bind mount to the pod.
+   *
+   * Deprecated: AzureDisk is deprecated. All operations for the in-tree azureDisk type are redirected to the disk.csi.azure.com CSI driver.
+   */
   azureDisk?: AzureDiskVolumeSource
-  /** photonPersistentDisk represents a PhotonController persistent disk attached and mounted on kubelets host machine. Deprecated: PhotonPersistentDisk is deprecated and the in-tree photonPersistentDisk type is no longer supported. */
+  /**
+   * photonPersistentDisk represents a PhotonController persistent disk attached and mounted on kubelets host machine.
+   *
+   * Deprecated: PhotonPersistentDisk is deprecated and the in-tree photonPersistentDisk type is no longer supported.
+   */
   photonPersistentDisk?: PhotonPersistentDiskVolumeSource
-  /** portworxVolume represents a portworx volume attached and mounted on kubelets host machine. Deprecated: PortworxVolume is deprecated. All operations for the in-tree portworxVolume type are redirected to the pxd.portworx.com CSI driver. */
+  /**
+   * portworxVolume represents a portworx volume attached and mounted on kubelets host machine.
+   *
+   * Deprecated: PortworxVolume is deprecated. All operations for the in-tree portworxVolume type are redirected to the pxd.portworx.com CSI driver.
+   */
   portworxVolume?: PortworxVolumeSource
-  /** scaleIO represents a ScaleIO persistent volume attached and mounted on Kubernetes nodes. Deprecated: ScaleIO is deprecated and the in-tree scaleIO type is no longer supported. */
+  /**
+   * scaleIO represents a ScaleIO persistent volume attached and mounted on Kubernetes nodes.
+   *
+   * Deprecated: ScaleIO is deprecated and the in-tree scaleIO type is no longer supported.
+   */
   scaleIO?: ScaleIOPersistentVolumeSource
   /** local represents directly-attached storage with node affinity */
   local?: LocalVolumeSource
-  /** storageOS represents a StorageOS volume that is attached to the kubelet's host machine and mounted into the pod. Deprecated: StorageOS is deprecated and the in-tree storageos type is no longer supported. More info: https://examples.k8s.io/volumes/storageos/README.md */
+  /**
+   * storageos represents a StorageOS volume that is attached to the kubelet's host machine and mounted into the pod.
+   *
+   * Deprecated: StorageOS is deprecated and the in-tree storageos type is no longer supported. More info: https://examples.k8s.io/volumes/storageos/README.md
+   */
   storageos?: StorageOSPersistentVolumeSource
   /** csi represents storage that is handled by an external CSI driver. */
   csi?: CSIPersistentVolumeSource
@@ -4526,7 +4733,7 @@ export type PersistentVolumeSpec = {
   volumeMode?: string
   /** nodeAffinity defines constraints that limit what nodes this volume can be accessed from. This field influences the scheduling of pods that use this volume. This field is mutable if MutablePVNodeAffinity feature gate is enabled. */
   nodeAffinity?: VolumeNodeAffinity
-  /** Name of VolumeAttributesClass to which this persistent volume belongs. Empty value is not allowed. When this field is not set, it indicates that this volume does not belong to any VolumeAttributesClass. This field is mutable and can be changed by the CSI driver after a volume has been updated successfully to a new class. For an unbound PersistentVolume, the volumeAttributesClassName will be matched with unbound PersistentVolumeClaims during the binding process. */
+  /** volumeAttributesClassName is the name of VolumeAttributesClass to which this persistent volume belongs. Empty value is not allowed. When this field is not set, it indicates that this volume does not belong to any VolumeAttributesClass. This field is mutable and can be changed by the CSI driver after a volume has been updated successfully to a new class. For an unbound PersistentVolume, the volumeAttributesClassName will be matched with unbound PersistentVolumeClaims during the binding process. */
   volumeAttributesClassName?: string
 }
 
@@ -4565,54 +4772,56 @@ export type Pod = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Specification of the desired behavior of the pod. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec is the specification of the desired behavior of the pod. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: PodSpec
-  /** Most recently observed status of the pod. This data may not be up to date. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the most recently observed status of the pod. This data may not be up to date. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: PodStatus
 }
 
 /** Pod affinity is a group of inter pod affinity scheduling rules. */
 export type PodAffinity = {
-  /** If the affinity requirements specified by this field are not met at scheduling time, the pod will not be scheduled onto the node. If the affinity requirements specified by this field cease to be met at some point during pod execution (e.g. due to a pod label update), the system may or may not try to eventually evict the pod from its node. When there are multiple elements, the lists of nodes corresponding to each podAffinityTerm are intersected, i.e. all terms must be satisfied. */
+  /** requiredDuringSchedulingIgnoredDuringExecution specifies that if the affinity requirements specified by this field are not met at scheduling time, the pod will not be scheduled onto the node. If the affinity requirements specified by this field cease to be met at some point during pod execution (e.g. due to a pod label update), the system may or may not try to eventually evict the pod from its node. When there are multiple elements, the lists of nodes corresponding to each podAffinityTerm are intersected, i.e. all terms must be satisfied. */
   requiredDuringSchedulingIgnoredDuringExecution?: PodAffinityTerm[]
-  /** The scheduler will prefer to schedule pods to nodes that satisfy the affinity expressions specified by this field, but it may choose a node that violates one or more of the expressions. The node that is most preferred is the one with the greatest sum of weights, i.e. for each node that meets all of the scheduling requirements (resource request, requiredDuringScheduling affinity expressions, etc.), compute a sum by iterating through the elements of this field and adding "weight" to the sum if the node has pods which matches the corresponding podAffinityTerm; the node(s) with the highest sum are the most preferred. */
+  /** preferredDuringSchedulingIgnoredDuringExecution specifies that the scheduler will prefer to schedule pods to nodes that satisfy the affinity expressions specified by this field, but it may choose a node that violates one or more of the expressions. The node that is most preferred is the one with the greatest sum of weights, i.e. for each node that meets all of the scheduling requirements (resource request, requiredDuringScheduling affinity expressions, etc.), compute a sum by iterating through the elements of this field and adding "weight" to the sum if the node has pods which matches the corresponding podAffinityTerm; the node(s) with the highest sum are the most preferred. */
   preferredDuringSchedulingIgnoredDuringExecution?: WeightedPodAffinityTerm[]
 }
 
 /** Defines a set of pods (namely those matching the labelSelector relative to the given namespace(s)) that this pod should be co-located (affinity) or not co-located (anti-affinity) with, where co-located is defined as running on a node whose value of the label with key <topologyKey> matches that of any node on which a pod of the set of pods is running */
 export type PodAffinityTerm = {
-  /** A label query over a set of resources, in this case pods. If it's null, this PodAffinityTerm matches with no Pods. */
+  /** labelSelector is a label query over a set of resources, in this case pods. If it's null, this PodAffinityTerm matches with no Pods. */
   labelSelector?: LabelSelector
   /** namespaces specifies a static list of namespace names that the term applies to. The term is applied to the union of the namespaces listed in this field and the ones selected by namespaceSelector. null or empty namespaces list and null namespaceSelector means "this pod's namespace". */
   namespaces?: string[]
-  /** This pod should be co-located (affinity) or not co-located (anti-affinity) with the pods matching the labelSelector in the specified namespaces, where co-located is defined as running on a node whose value of the label with key topologyKey matches that of any node on which any of the selected pods is running. Empty topologyKey is not allowed. */
+  /** topologyKey is the key of the node label that the system uses to denote such a topology domain. This pod should be co-located (affinity) or not co-located (anti-affinity) with the pods matching the labelSelector in the specified namespaces, where co-located is defined as running on a node whose value of the label with key topologyKey matches that of any node on which any of the selected pods is running. Empty topologyKey is not allowed. */
   topologyKey: string
-  /** A label query over the set of namespaces that the term applies to. The term is applied to the union of the namespaces selected by this field and the ones listed in the namespaces field. null selector and null or empty namespaces list means "this pod's namespace". An empty selector ({}) matches all namespaces. */
+  /** namespaceSelector is a label query over the set of namespaces that the term applies to. The term is applied to the union of the namespaces selected by this field and the ones listed in the namespaces field. null selector and null or empty namespaces list means "this pod's namespace". An empty selector ({}) matches all namespaces. */
   namespaceSelector?: LabelSelector
-  /** MatchLabelKeys is a set of pod label keys to select which pods will be taken into consideration. The keys are used to lookup values from the incoming pod labels, those key-value labels are merged with `labelSelector` as `key in (value)` to select the group of existing pods which pods will be taken into consideration for the incoming pod's pod (anti) affinity. Keys that don't exist in the incoming pod labels will be ignored. The default value is empty. The same key is forbidden to exist in both matchLabelKeys and labelSelector. Also, matchLabelKeys cannot be set when labelSelector isn't set. */
+  /** matchLabelKeys is a set of pod label keys to select which pods will be taken into consideration. The keys are used to lookup values from the incoming pod labels, those key-value labels are merged with `labelSelector` as `key in (value)` to select the group of existing pods which pods will be taken into consideration for the incoming pod's pod (anti) affinity. Keys that don't exist in the incoming pod labels will be ignored. The default value is empty. The same key is forbidden to exist in both matchLabelKeys and labelSelector. Also, matchLabelKeys cannot be set when labelSelector isn't set. */
   matchLabelKeys?: string[]
-  /** MismatchLabelKeys is a set of pod label keys to select which pods will be taken into consideration. The keys are used to lookup values from the incoming pod labels, those key-value labels are merged with `labelSelector` as `key notin (value)` to select the group of existing pods which pods will be taken into consideration for the incoming pod's pod (anti) affinity. Keys that don't exist in the incoming pod labels will be ignored. The default value is empty. The same key is forbidden to exist in both mismatchLabelKeys and labelSelector. Also, mismatchLabelKeys cannot be set when labelSelector isn't set. */
+  /** mismatchLabelKeys is a set of pod label keys to select which pods will be taken into consideration. The keys are used to lookup values from the incoming pod labels, those key-value labels are merged with `labelSelector` as `key notin (value)` to select the group of existing pods which pods will be taken into consideration for the incoming pod's pod (anti) affinity. Keys that don't exist in the incoming pod labels will be ignored. The default value is empty. The same key is forbidden to exist in both mismatchLabelKeys and labelSelector. Also, mismatchLabelKeys cannot be set when labelSelector isn't set. */
   mismatchLabelKeys?: string[]
 }
 
 /** Pod anti affinity is a group of inter pod anti affinity scheduling rules. */
 export type PodAntiAffinity = {
-  /** If the anti-affinity requirements specified by this field are not met at scheduling time, the pod will not be scheduled onto the node. If the anti-affinity requirements specified by this field cease to be met at some point during pod execution (e.g. due to a pod label update), the system may or may not try to eventually evict the pod from its node. When there are multiple elements, the lists of nodes corresponding to each podAffinityTerm are intersected, i.e. all terms must be satisfied. */
+  /** requiredDuringSchedulingIgnoredDuringExecution specifies that if the anti-affinity requirements specified by this field are not met at scheduling time, the pod will not be scheduled onto the node. If the anti-affinity requirements specified by this field cease to be met at some point during pod execution (e.g. due to a pod label update), the system may or may not try to eventually evict the pod from its node. When there are multiple elements, the lists of nodes corresponding to each podAffinityTerm are intersected, i.e. all terms must be satisfied. */
   requiredDuringSchedulingIgnoredDuringExecution?: PodAffinityTerm[]
-  /** The scheduler will prefer to schedule pods to nodes that satisfy the anti-affinity expressions specified by this field, but it may choose a node that violates one or more of the expressions. The node that is most preferred is the one with the greatest sum of weights, i.e. for each node that meets all of the scheduling requirements (resource request, requiredDuringScheduling anti-affinity expressions, etc.), compute a sum by iterating through the elements of this field and subtracting "weight" from the sum if the node has pods which matches the corresponding podAffinityTerm; the node(s) with the highest sum are the most preferred. */
+  /** preferredDuringSchedulingIgnoredDuringExecution specifies that the scheduler will prefer to schedule pods to nodes that satisfy the anti-affinity expressions specified by this field, but it may choose a node that violates one or more of the expressions. The node that is most preferred is the one with the greatest sum of weights, i.e. for each node that meets all of the scheduling requirements (resource request, requiredDuringScheduling anti-affinity expressions, etc.), compute a sum by iterating through the elements of this field and subtracting "weight" from the sum if the node has pods which matches the corresponding podAffinityTerm; the node(s) with the highest sum are the most preferred. */
   preferredDuringSchedulingIgnoredDuringExecution?: WeightedPodAffinityTerm[]
 }
 
 /** PodCertificateProjection provides a private key and X.509 certificate in the pod filesystem. */
 export type PodCertificateProjection = {
-  /** Kubelet's generated CSRs will be addressed to this signer. */
+  /** signerName is the name of the signer. Kubelet's generated CSRs will be addressed to this signer. */
   signerName: string
   /**
-   * The type of keypair Kubelet will generate for the pod.
+   * keyType is the type of keypair Kubelet will generate for the pod.
    *
-   * Valid values are "RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", and "ED25519".
+   * Valid values are "RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519", "MLDSA44", "MLDSA65", and "MLDSA87".
+   *
+   * MLDSA key types are only allowed when the PodCertificateMLDSA feature gate is enabled.
    */
   keyType: string
   /**
@@ -4626,7 +4835,7 @@ export type PodCertificateProjection = {
    */
   maxExpirationSeconds?: number
   /**
-   * Write the credential bundle at this path in the projected volume.
+   * credentialBundlePath is the path to write the credential bundle at in the projected volume.
    *
    * The credential bundle is a single file that contains multiple PEM blocks. The first PEM block is a PRIVATE KEY block, containing a PKCS#8 private key.
    *
@@ -4636,13 +4845,13 @@ export type PodCertificateProjection = {
    */
   credentialBundlePath?: string
   /**
-   * Write the key at this path in the projected volume.
+   * keyPath is the path to write the key at in the projected volume.
    *
    * Most applications should use credentialBundlePath.  When using keyPath and certificateChainPath, your application needs to check that the key and leaf certificate are consistent, because it is possible to read the files mid-rotation.
    */
   keyPath?: string
   /**
-   * Write the certificate chain at this path in the projected volume.
+   * certificateChainPath is the path to write the certificate chain at this path in the projected volume.
    *
    * Most applications should use credentialBundlePath.  When using keyPath and certificateChainPath, your application needs to check that the key and leaf certificate are consistent, because it is possible to read the files mid-rotation.
    */
@@ -4657,69 +4866,69 @@ export type PodCertificateProjection = {
    * Signers should document the keys and values they support. Signers should deny requests that contain keys they do not recognize.
    */
   userAnnotations?: Record<string, string>
-  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   user?: number
 }
 
 /** PodCondition contains details for the current condition of this pod. */
 export type PodCondition = {
-  /** Type is the type of the condition. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-conditions */
+  /** type is the type of the condition. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-conditions */
   type: string
-  /** If set, this represents the .metadata.generation that the pod condition was set based upon. */
+  /** observedGeneration if set, this represents the .metadata.generation that the pod condition was set based upon. */
   observedGeneration?: number
-  /** Status is the status of the condition. Can be True, False, Unknown. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-conditions */
+  /** status is the status of the condition. Can be True, False, Unknown. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-conditions */
   status: string
-  /** Last time we probed the condition. */
+  /** lastProbeTime is the last time we probed the condition. */
   lastProbeTime?: string | null
-  /** Last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** Unique, one-word, CamelCase reason for the condition's last transition. */
+  /** reason is the unique, one-word, CamelCase reason for the condition's last transition. */
   reason?: string
-  /** Human-readable message indicating details about last transition. */
+  /** message is a human-readable message indicating details about last transition. */
   message?: string
 }
 
 /** PodDNSConfig defines the DNS parameters of a pod in addition to those generated from DNSPolicy. */
 export type PodDNSConfig = {
-  /** A list of DNS name server IP addresses. This will be appended to the base nameservers generated from DNSPolicy. Duplicated nameservers will be removed. */
+  /** nameservers is a list of DNS name server IP addresses. This will be appended to the base nameservers generated from DNSPolicy. Duplicated nameservers will be removed. */
   nameservers?: string[]
-  /** A list of DNS search domains for host-name lookup. This will be appended to the base search paths generated from DNSPolicy. Duplicated search paths will be removed. */
+  /** searches is a list of DNS search domains for host-name lookup. This will be appended to the base search paths generated from DNSPolicy. Duplicated search paths will be removed. */
   searches?: string[]
-  /** A list of DNS resolver options. This will be merged with the base options generated from DNSPolicy. Duplicated entries will be removed. Resolution options given in Options will override those that appear in the base DNSPolicy. */
+  /** options is a list of DNS resolver options. This will be merged with the base options generated from DNSPolicy. Duplicated entries will be removed. Resolution options given in Options will override those that appear in the base DNSPolicy. */
   options?: PodDNSConfigOption[]
 }
 
 /** PodDNSConfigOption defines DNS resolver options of a pod. */
 export type PodDNSConfigOption = {
-  /** Name is this DNS resolver option's name. Required. */
+  /** name is this DNS resolver option's name. Required. */
   name?: string
-  /** Value is this DNS resolver option's value. */
+  /** value is this DNS resolver option's value. */
   value?: string
 }
 
 /** PodExtendedResourceClaimStatus is stored in the PodStatus for the extended resource requests backed by DRA. It stores the generated name for the corresponding special ResourceClaim created by the scheduler. */
 export type PodExtendedResourceClaimStatus = {
-  /** RequestMappings identifies the mapping of <container, extended resource backed by DRA> to  device request in the generated ResourceClaim. */
+  /** requestMappings identifies the mapping of <container, extended resource backed by DRA> to  device request in the generated ResourceClaim. */
   requestMappings: ContainerExtendedResourceRequest[]
-  /** ResourceClaimName is the name of the ResourceClaim that was generated for the Pod in the namespace of the Pod. */
+  /** resourceClaimName is the name of the ResourceClaim that was generated for the Pod in the namespace of the Pod. */
   resourceClaimName: string
 }
 
 /** PodIP represents a single IP address allocated to the pod. */
 export type PodIP = {
-  /** IP is the IP address assigned to the pod */
+  /** ip is the IP address assigned to the pod */
   ip: string
 }
 
 /** PodOS defines the OS parameters of a pod. */
 export type PodOS = {
-  /** Name is the name of the operating system. The currently supported values are linux and windows. Additional value may be defined in future and can be one of: https://github.com/opencontainers/runtime-spec/blob/master/config.md#platform-specific-configuration Clients should expect to handle additional values and treat unrecognized values in this field as os: null */
+  /** name is the name of the operating system. The currently supported values are linux and windows. Additional value may be defined in future and can be one of: https://github.com/opencontainers/runtime-spec/blob/master/config.md#platform-specific-configuration Clients should expect to handle additional values and treat unrecognized values in this field as os: null */
   name: string
 }
 
 /** PodReadinessGate contains the reference to a pod condition */
 export type PodReadinessGate = {
-  /** ConditionType refers to a condition in the pod's condition list with matching type. */
+  /** conditionType refers to a condition in the pod's condition list with matching type. */
   conditionType: string
 }
 
@@ -4731,16 +4940,16 @@ export type PodReadinessGate = {
  * When the DRAWorkloadResourceClaims feature gate is enabled and this Pod belongs to a PodGroup, a PodResourceClaim is matched to a PodGroupResourceClaim if all of their fields are equal (Name, ResourceClaimName, and ResourceClaimTemplateName). A matched claim references a single ResourceClaim shared across all Pods in the PodGroup, reserved for the PodGroup in ResourceClaimStatus.ReservedFor rather than for individual Pods.
  */
 export type PodResourceClaim = {
-  /** Name uniquely identifies this resource claim inside the pod. This must be a DNS_LABEL. */
+  /** name uniquely identifies this resource claim inside the pod. This must be a DNS_LABEL. */
   name: string
   /**
-   * ResourceClaimName is the name of a ResourceClaim object in the same namespace as this pod.
+   * resourceClaimName is the name of a ResourceClaim object in the same namespace as this pod.
    *
    * Exactly one of ResourceClaimName and ResourceClaimTemplateName must be set.
    */
   resourceClaimName?: string
   /**
-   * ResourceClaimTemplateName is the name of a ResourceClaimTemplate object in the same namespace as this pod.
+   * resourceClaimTemplateName is the name of a ResourceClaimTemplate object in the same namespace as this pod.
    *
    * The template will be used to create a new ResourceClaim, which will be bound to this pod. When this pod is deleted, the ResourceClaim will also be deleted. The pod name and resource name, along with a generated component, will be used to form a unique name for the ResourceClaim, which will be recorded in pod.status.resourceClaimStatuses.
    *
@@ -4755,10 +4964,10 @@ export type PodResourceClaim = {
 
 /** PodResourceClaimStatus is stored in the PodStatus for each PodResourceClaim which references a ResourceClaimTemplate. It stores the generated name for the corresponding ResourceClaim. */
 export type PodResourceClaimStatus = {
-  /** Name uniquely identifies this resource claim inside the pod. This must match the name of an entry in pod.spec.resourceClaims, which implies that the string must be a DNS_LABEL. */
+  /** name uniquely identifies this resource claim inside the pod. This must match the name of an entry in pod.spec.resourceClaims, which implies that the string must be a DNS_LABEL. */
   name: string
   /**
-   * ResourceClaimName is the name of the ResourceClaim that was generated for the Pod in the namespace of the Pod.
+   * resourceClaimName is the name of the ResourceClaim that was generated for the Pod in the namespace of the Pod.
    *
    * When the DRAWorkloadResourceClaims feature is enabled and the corresponding PodResourceClaim matches a PodGroupResourceClaim made by the Pod's PodGroup, then this is the name of the ResourceClaim generated and reserved for the PodGroup.
    *
@@ -4769,32 +4978,32 @@ export type PodResourceClaimStatus = {
 
 /** PodSchedulingGate is associated to a Pod to guard its scheduling. */
 export type PodSchedulingGate = {
-  /** Name of the scheduling gate. Each scheduling gate must have a unique name field. */
+  /** name of the scheduling gate. Each scheduling gate must have a unique name field. */
   name: string
 }
 
 /** PodSchedulingGroup identifies the runtime scheduling group instance that a Pod belongs to. The scheduler uses this information to apply workload-aware scheduling semantics. Exactly one field must be specified. */
 export type PodSchedulingGroup = {
-  /** PodGroupName specifies the name of the standalone PodGroup object that represents the runtime instance of this group. Must be a DNS subdomain. */
+  /** podGroupName specifies the name of the standalone PodGroup object that represents the runtime instance of this group. Must be a DNS subdomain. */
   podGroupName?: string
 }
 
 /** PodSecurityContext holds pod-level security attributes and common container settings. Some fields are also present in container.securityContext.  Field values of container.securityContext take precedence over field values of PodSecurityContext. */
 export type PodSecurityContext = {
-  /** The SELinux context to be applied to all containers. If unspecified, the container runtime will allocate a random SELinux context for each container.  May also be set in SecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence for that container. Note that this field cannot be set when spec.os.name is windows. */
+  /** seLinuxOptions is the SELinux context to be applied to all containers. If unspecified, the container runtime will allocate a random SELinux context for each container.  May also be set in SecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence for that container. Note that this field cannot be set when spec.os.name is windows. */
   seLinuxOptions?: SELinuxOptions
-  /** The Windows specific settings applied to all containers. If unspecified, the options within a container's SecurityContext will be used. If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is linux. */
+  /** windowsOptions is the Windows specific settings applied to all containers. If unspecified, the options within a container's SecurityContext will be used. If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is linux. */
   windowsOptions?: WindowsSecurityContextOptions
-  /** The UID to run the entrypoint of the container process. Defaults to user specified in image metadata if unspecified. May also be set in SecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence for that container. Note that this field cannot be set when spec.os.name is windows. */
+  /** runAsUser is the UID to run the entrypoint of the container process. Defaults to user specified in image metadata if unspecified. May also be set in SecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence for that container. Note that this field cannot be set when spec.os.name is windows. */
   runAsUser?: number
-  /** The GID to run the entrypoint of the container process. Uses runtime default if unset. May also be set in SecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence for that container. Note that this field cannot be set when spec.os.name is windows. */
+  /** runAsGroup is the GID to run the entrypoint of the container process. Uses runtime default if unset. May also be set in SecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence for that container. Note that this field cannot be set when spec.os.name is windows. */
   runAsGroup?: number
-  /** Indicates that the container must run as a non-root user. If true, the Kubelet will validate the image at runtime to ensure that it does not run as UID 0 (root) and fail to start the container if it does. If unset or false, no such validation will be performed. May also be set in SecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. */
+  /** runAsNonRoot indicates that the container must run as a non-root user. If true, the Kubelet will validate the image at runtime to ensure that it does not run as UID 0 (root) and fail to start the container if it does. If unset or false, no such validation will be performed. May also be set in SecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. */
   runAsNonRoot?: boolean
-  /** A list of groups applied to the first process run in each container, in addition to the container's primary GID and fsGroup (if specified).  If the SupplementalGroupsPolicy feature is enabled, the supplementalGroupsPolicy field determines whether these are in addition to or instead of any group memberships defined in the container image. If unspecified, no additional groups are added, though group memberships defined in the container image may still be used, depending on the supplementalGroupsPolicy field. Note that this field cannot be set when spec.os.name is windows. */
+  /** supplementalGroups is a list of groups applied to the first process run in each container, in addition to the container's primary GID and fsGroup (if specified).  If the SupplementalGroupsPolicy feature is enabled, the supplementalGroupsPolicy field determines whether these are in addition to or instead of any group memberships defined in the container image. If unspecified, no additional groups are added, though group memberships defined in the container image may still be used, depending on the supplementalGroupsPolicy field. Note that this field cannot be set when spec.os.name is windows. */
   supplementalGroups?: number[]
   /**
-   * Defines how supplemental groups of the first container processes are calculated. Valid values are "Merge" and "Strict". If not specified, "Merge" is used. (Alpha) Using the field requires the SupplementalGroupsPolicy feature gate to be enabled and the container runtime must implement support for this feature. Note that this field cannot be set when spec.os.name is windows.
+   * supplementalGroupsPolicy defines how supplemental groups of the first container processes are calculated. Valid values are "Merge" and "Strict". If not specified, "Merge" is used. The container runtime must implement support for this feature. Note that this field cannot be set when spec.os.name is windows.
    *
    * Possible enum values:
    *  - `"Merge"` means that the container's provided SupplementalGroups and FsGroup (specified in SecurityContext) will be merged with the primary user's groups as defined in the container image (in /etc/group).
@@ -4802,14 +5011,14 @@ export type PodSecurityContext = {
    */
   supplementalGroupsPolicy?: string
   /**
-   * A special supplemental group that applies to all containers in a pod. Some volume types allow the Kubelet to change the ownership of that volume to be owned by the pod:
+   * fsGroup is a special supplemental group that applies to all containers in a pod. Some volume types allow the Kubelet to change the ownership of that volume to be owned by the pod:
    *
    * 1. The owning GID will be the FSGroup 2. The setgid bit is set (new files created in the volume will be owned by FSGroup) 3. The permission bits are OR'd with rw-rw----
    *
    * If unset, the Kubelet will not modify the ownership and permissions of any volume. Note that this field cannot be set when spec.os.name is windows.
    */
   fsGroup?: number
-  /** Sysctls hold a list of namespaced sysctls used for the pod. Pods with unsupported sysctls (by the container runtime) might fail to launch. Note that this field cannot be set when spec.os.name is windows. */
+  /** sysctls hold a list of namespaced sysctls used for the pod. Pods with unsupported sysctls (by the container runtime) might fail to launch. Note that this field cannot be set when spec.os.name is windows. */
   sysctls?: Sysctl[]
   /**
    * fsGroupChangePolicy defines behavior of changing ownership and permission of the volume before being exposed inside Pod. This field will only apply to volume types which support fsGroup based ownership(and permissions). It will have no effect on ephemeral volume types such as: secret, configmaps and emptydir. Valid values are "OnRootMismatch" and "Always". If not specified, "Always" is used. Note that this field cannot be set when spec.os.name is windows.
@@ -4819,7 +5028,7 @@ export type PodSecurityContext = {
    *  - `"OnRootMismatch"` indicates that volume's ownership and permissions will be changed only when permission and ownership of root directory does not match with expected permissions on the volume. This can help shorten the time it takes to change ownership and permissions of a volume.
    */
   fsGroupChangePolicy?: string
-  /** The seccomp options to use by the containers in this pod. Note that this field cannot be set when spec.os.name is windows. */
+  /** seccompProfile is the seccomp options to use by the containers in this pod. Note that this field cannot be set when spec.os.name is windows. */
   seccompProfile?: SeccompProfile
   /** appArmorProfile is the AppArmor options to use by the containers in this pod. Note that this field cannot be set when spec.os.name is windows. */
   appArmorProfile?: AppArmorProfile
@@ -4841,16 +5050,16 @@ export type PodSecurityContext = {
 
 /** PodSpec is a description of a pod. */
 export type PodSpec = {
-  /** List of volumes that can be mounted by containers belonging to the pod. More info: https://kubernetes.io/docs/concepts/storage/volumes */
+  /** volumes is the list of volumes that can be mounted by containers belonging to the pod. More info: https://kubernetes.io/docs/concepts/storage/volumes */
   volumes?: Volume[]
-  /** List of initialization containers belonging to the pod. Init containers are executed in order prior to containers being started. If any init container fails, the pod is considered to have failed and is handled according to its restartPolicy. The name for an init container or normal container must be unique among all containers. Init containers may not have Lifecycle actions, Readiness probes, Liveness probes, or Startup probes. The resourceRequirements of an init container are taken into account during scheduling by finding the highest request/limit for each resource type, and then using the max of that value or the sum of the normal containers. Limits are applied to init containers in a similar fashion. Init containers cannot currently be added or removed. Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/ */
+  /** initContainers is the list of initialization containers belonging to the pod. Init containers are executed in order prior to containers being started. If any init container fails, the pod is considered to have failed and is handled according to its restartPolicy. The name for an init container or normal container must be unique among all containers. Init containers may not have Lifecycle actions, Readiness probes, Liveness probes, or Startup probes. The resourceRequirements of an init container are taken into account during scheduling by finding the highest request/limit for each resource type, and then using the max of that value or the sum of the normal containers. Limits are applied to init containers in a similar fashion. Init containers cannot currently be added or removed. Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/ */
   initContainers?: Container[]
-  /** List of containers belonging to the pod. Containers cannot currently be added or removed. There must be at least one container in a Pod. Cannot be updated. */
+  /** containers is the list of containers belonging to the pod. Containers cannot currently be added or removed. There must be at least one container in a Pod. Cannot be updated. */
   containers: Container[]
-  /** List of ephemeral containers run in this pod. Ephemeral containers may be run in an existing pod to perform user-initiated actions such as debugging. This list cannot be specified when creating a pod, and it cannot be modified by updating the pod spec. In order to add an ephemeral container to an existing pod, use the pod's ephemeralcontainers subresource. */
+  /** ephemeralContainers is the list of ephemeral containers run in this pod. Ephemeral containers may be run in an existing pod to perform user-initiated actions such as debugging. This list cannot be specified when creating a pod, and it cannot be modified by updating the pod spec. In order to add an ephemeral container to an existing pod, use the pod's ephemeralcontainers subresource. */
   ephemeralContainers?: EphemeralContainer[]
   /**
-   * Restart policy for all containers within the pod. One of Always, OnFailure, Never. In some contexts, only a subset of those values may be permitted. Default to Always. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy
+   * restartPolicy is the restart policy for all containers within the pod. One of Always, OnFailure, Never. In some contexts, only a subset of those values may be permitted. Default to Always. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy
    *
    * Possible enum values:
    *  - `"Always"`
@@ -4858,12 +5067,12 @@ export type PodSpec = {
    *  - `"OnFailure"`
    */
   restartPolicy?: string
-  /** Optional duration in seconds the pod needs to terminate gracefully. May be decreased in delete request. Value must be non-negative integer. The value zero indicates stop immediately via the kill signal (no opportunity to shut down). If this value is nil, the default grace period will be used instead. The grace period is the duration in seconds after the processes running in the pod are sent a termination signal and the time when the processes are forcibly halted with a kill signal. Set this value longer than the expected cleanup time for your process. Defaults to 30 seconds. */
+  /** terminationGracePeriodSeconds is the optional duration in seconds the pod needs to terminate gracefully. May be decreased in delete request. Value must be non-negative integer. The value zero indicates stop immediately via the kill signal (no opportunity to shut down). If this value is nil, the default grace period will be used instead. The grace period is the duration in seconds after the processes running in the pod are sent a termination signal and the time when the processes are forcibly halted with a kill signal. Set this value longer than the expected cleanup time for your process. Defaults to 30 seconds. */
   terminationGracePeriodSeconds?: number
-  /** Optional duration in seconds the pod may be active on the node relative to StartTime before the system will actively try to mark it failed and kill associated containers. Value must be a positive integer. */
+  /** activeDeadlineSeconds is the optional duration in seconds the pod may be active on the node relative to StartTime before the system will actively try to mark it failed and kill associated containers. Value must be a positive integer. */
   activeDeadlineSeconds?: number
   /**
-   * Set DNS policy for the pod. Defaults to "ClusterFirst". Valid values are 'ClusterFirstWithHostNet', 'ClusterFirst', 'Default' or 'None'. DNS parameters given in DNSConfig will be merged with the policy selected with DNSPolicy. To have DNS options set along with hostNetwork, you have to specify DNS policy explicitly to 'ClusterFirstWithHostNet'.
+   * dnsPolicy sets the DNS policy for the pod. Defaults to "ClusterFirst". Valid values are 'ClusterFirstWithHostNet', 'ClusterFirst', 'Default' or 'None'. DNS parameters given in DNSConfig will be merged with the policy selected with DNSPolicy. To have DNS options set along with hostNetwork, you have to specify DNS policy explicitly to 'ClusterFirstWithHostNet'.
    *
    * Possible enum values:
    *  - `"ClusterFirst"` indicates that the pod should use cluster DNS first unless hostNetwork is true, if it is available, then fall back on the default (as determined by kubelet) DNS settings.
@@ -4872,105 +5081,107 @@ export type PodSpec = {
    *  - `"None"` indicates that the pod should use empty DNS settings. DNS parameters such as nameservers and search paths should be defined via DNSConfig.
    */
   dnsPolicy?: string
-  /** NodeSelector is a selector which must be true for the pod to fit on a node. Selector which must match a node's labels for the pod to be scheduled on that node. More info: https://kubernetes.io/docs/concepts/configuration/assign-pod-node/ */
+  /** nodeSelector is a selector which must be true for the pod to fit on a node. Selector which must match a node's labels for the pod to be scheduled on that node. More info: https://kubernetes.io/docs/concepts/configuration/assign-pod-node/ */
   nodeSelector?: Record<string, string>
-  /** ServiceAccountName is the name of the ServiceAccount to use to run this pod. More info: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/ */
+  /** serviceAccountName is the name of the ServiceAccount to use to run this pod. More info: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/ */
   serviceAccountName?: string
-  /** DeprecatedServiceAccount is a deprecated alias for ServiceAccountName. Deprecated: Use serviceAccountName instead. */
+  /**
+   * serviceAccount is a deprecated alias for ServiceAccountName.
+   *
+   * Deprecated: Use serviceAccountName instead.
+   */
   serviceAccount?: string
-  /** AutomountServiceAccountToken indicates whether a service account token should be automatically mounted. */
+  /** automountServiceAccountToken indicates whether a service account token should be automatically mounted. */
   automountServiceAccountToken?: boolean
-  /** NodeName indicates in which node this pod is scheduled. If empty, this pod is a candidate for scheduling by the scheduler defined in schedulerName. Once this field is set, the kubelet for this node becomes responsible for the lifecycle of this pod. This field should not be used to express a desire for the pod to be scheduled on a specific node. https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#nodename */
+  /** nodeName indicates in which node this pod is scheduled. If empty, this pod is a candidate for scheduling by the scheduler defined in schedulerName. Once this field is set, the kubelet for this node becomes responsible for the lifecycle of this pod. This field should not be used to express a desire for the pod to be scheduled on a specific node. https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#nodename */
   nodeName?: string
-  /** Host networking requested for this pod. Use the host's network namespace. When using HostNetwork you should specify ports so the scheduler is aware. When `hostNetwork` is true, specified `hostPort` fields in port definitions must match `containerPort`, and unspecified `hostPort` fields in port definitions are defaulted to match `containerPort`. Default to false. */
+  /** hostNetwork indicates that the pod should use the host's network namespace. When using hostNetwork you should specify ports so the scheduler is aware. When `hostNetwork` is true, specified `hostPort` fields in port definitions must match `containerPort`, and unspecified `hostPort` fields in port definitions are defaulted to match `containerPort`. Default to false. When true, podNetwork may not be set: the pod has no network namespace of its own. */
   hostNetwork?: boolean
-  /** Use the host's pid namespace. Optional: Default to false. */
+  /** hostPID uses the host's pid namespace. Optional: Default to false. */
   hostPID?: boolean
-  /** Use the host's ipc namespace. Optional: Default to false. */
+  /** hostIPC uses the host's ipc namespace. Optional: Default to false. */
   hostIPC?: boolean
-  /** Share a single process namespace between all of the containers in a pod. When this is set containers will be able to view and signal processes from other containers in the same pod, and the first process in each container will not be assigned PID 1. HostPID and ShareProcessNamespace cannot both be set. Optional: Default to false. */
+  /** shareProcessNamespace indicates whether to share a single process namespace between all of the containers in a pod. When this is set containers will be able to view and signal processes from other containers in the same pod, and the first process in each container will not be assigned PID 1. HostPID and ShareProcessNamespace cannot both be set. Optional: Default to false. */
   shareProcessNamespace?: boolean
-  /** SecurityContext holds pod-level security attributes and common container settings. Optional: Defaults to empty.  See type description for default values of each field. */
+  /** securityContext holds pod-level security attributes and common container settings. Optional: Defaults to empty.  See type description for default values of each field. */
   securityContext?: PodSecurityContext
-  /** ImagePullSecrets is an optional list of references to secrets in the same namespace to use for pulling any of the images used by this PodSpec. If specified, these secrets will be passed to individual puller implementations for them to use. More info: https://kubernetes.io/docs/concepts/containers/images#specifying-imagepullsecrets-on-a-pod */
+  /** imagePullSecrets is an optional list of references to secrets in the same namespace to use for pulling any of the images used by this PodSpec. If specified, these secrets will be passed to individual puller implementations for them to use. More info: https://kubernetes.io/docs/concepts/containers/images#specifying-imagepullsecrets-on-a-pod */
   imagePullSecrets?: LocalObjectReference[]
-  /** Specifies the hostname of the Pod If not specified, the pod's hostname will be set to a system-defined value. */
+  /** hostname specifies the hostname of the Pod If not specified, the pod's hostname will be set to a system-defined value. */
   hostname?: string
-  /** If specified, the fully qualified Pod hostname will be "<hostname>.<subdomain>.<pod namespace>.svc.<cluster domain>". If not specified, the pod will not have a domainname at all. */
+  /** subdomain specifies the subdomain of the Pod. If specified, the fully qualified Pod hostname will be "<hostname>.<subdomain>.<pod namespace>.svc.<cluster domain>". If not specified, the pod will not have a domainname at all. */
   subdomain?: string
-  /** If specified, the pod's scheduling constraints */
+  /** affinity specifies the pod's scheduling constraints */
   affinity?: Affinity
-  /** If specified, the pod will be dispatched by specified scheduler. If not specified, the pod will be dispatched by default scheduler. */
+  /** schedulerName specifies the scheduler to dispatch the pod. If not specified, the pod will be dispatched by default scheduler. */
   schedulerName?: string
-  /** If specified, the pod's tolerations. */
+  /** tolerations specifies the pod's tolerations. */
   tolerations?: Toleration[]
-  /** HostAliases is an optional list of hosts and IPs that will be injected into the pod's hosts file if specified. */
+  /** hostAliases is an optional list of hosts and IPs that will be injected into the pod's hosts file if specified. */
   hostAliases?: HostAlias[]
-  /** If specified, indicates the pod's priority. "system-node-critical" and "system-cluster-critical" are two special keywords which indicate the highest priorities with the former being the highest priority. Any other name must be defined by creating a PriorityClass object with that name. If not specified, the pod priority will be default or zero if there is no default. */
+  /** priorityClassName if specified, indicates the pod's priority. "system-node-critical" and "system-cluster-critical" are two special keywords which indicate the highest priorities with the former being the highest priority. Any other name must be defined by creating a PriorityClass object with that name. If not specified, the pod priority will be default or zero if there is no default. */
   priorityClassName?: string
-  /** The priority value. Various system components use this field to find the priority of the pod. When Priority Admission Controller is enabled, it prevents users from setting this field. The admission controller populates this field from PriorityClassName. The higher the value, the higher the priority. */
+  /** priority specifies the priority value. Various system components use this field to find the priority of the pod. When Priority Admission Controller is enabled, it prevents users from setting this field. The admission controller populates this field from PriorityClassName. The higher the value, the higher the priority. */
   priority?: number
-  /** Specifies the DNS parameters of a pod. Parameters specified here will be merged to the generated DNS configuration based on DNSPolicy. */
+  /** dnsConfig specifies the DNS parameters of a pod. Parameters specified here will be merged to the generated DNS configuration based on DNSPolicy. */
   dnsConfig?: PodDNSConfig
-  /** If specified, all readiness gates will be evaluated for pod readiness. A pod is ready when all its containers are ready AND all conditions specified in the readiness gates have status equal to "True" More info: https://git.k8s.io/enhancements/keps/sig-network/580-pod-readiness-gates */
+  /** readinessGates if specified, all readiness gates will be evaluated for pod readiness. A pod is ready when all its containers are ready AND all conditions specified in the readiness gates have status equal to "True" More info: https://git.k8s.io/enhancements/keps/sig-network/580-pod-readiness-gates */
   readinessGates?: PodReadinessGate[]
-  /** RuntimeClassName refers to a RuntimeClass object in the node.k8s.io group, which should be used to run this pod.  If no RuntimeClass resource matches the named class, the pod will not be run. If unset or empty, the "legacy" RuntimeClass will be used, which is an implicit class with an empty definition that uses the default runtime handler. More info: https://git.k8s.io/enhancements/keps/sig-node/585-runtime-class */
+  /** runtimeClassName refers to a RuntimeClass object in the node.k8s.io group, which should be used to run this pod.  If no RuntimeClass resource matches the named class, the pod will not be run. If unset or empty, the "legacy" RuntimeClass will be used, which is an implicit class with an empty definition that uses the default runtime handler. More info: https://git.k8s.io/enhancements/keps/sig-node/585-runtime-class */
   runtimeClassName?: string
-  /** EnableServiceLinks indicates whether information about services should be injected into pod's environment variables, matching the syntax of Docker links. Optional: Defaults to true. */
+  /** enableServiceLinks indicates whether information about services should be injected into pod's environment variables, matching the syntax of Docker links. Optional: Defaults to true. */
   enableServiceLinks?: boolean
   /**
-   * PreemptionPolicy is the Policy for preempting pods with lower priority. One of Never, PreemptLowerPriority. When Priority Admission Controller is enabled, it prevents users from setting this field. The admission controller populates this field from PriorityClassName. Defaults to PreemptLowerPriority if unset.
+   * preemptionPolicy is the Policy for preempting pods with lower priority. One of Never, PreemptLowerPriority. When Priority Admission Controller is enabled, it prevents users from setting this field. The admission controller populates this field from PriorityClassName. Defaults to PreemptLowerPriority if unset.
    *
    * Possible enum values:
    *  - `"Never"` means that pod never preempts other pods with lower priority.
    *  - `"PreemptLowerPriority"` means that pod can preempt other pods with lower priority.
    */
   preemptionPolicy?: string
-  /** Overhead represents the resource overhead associated with running a pod for a given RuntimeClass. This field will be autopopulated at admission time by the RuntimeClass admission controller. If the RuntimeClass admission controller is enabled, overhead must not be set in Pod create requests. The RuntimeClass admission controller will reject Pod create requests which have the overhead already set. If RuntimeClass is configured and selected in the PodSpec, Overhead will be set to the value defined in the corresponding RuntimeClass, otherwise it will remain unset and treated as zero. More info: https://git.k8s.io/enhancements/keps/sig-node/688-pod-overhead/README.md */
+  /** overhead represents the resource overhead associated with running a pod for a given RuntimeClass. This field will be autopopulated at admission time by the RuntimeClass admission controller. If the RuntimeClass admission controller is enabled, overhead must not be set in Pod create requests. The RuntimeClass admission controller will reject Pod create requests which have the overhead already set. If RuntimeClass is configured and selected in the PodSpec, Overhead will be set to the value defined in the corresponding RuntimeClass, otherwise it will remain unset and treated as zero. More info: https://git.k8s.io/enhancements/keps/sig-node/688-pod-overhead/README.md */
   overhead?: Record<string, string>
-  /** TopologySpreadConstraints describes how a group of pods ought to spread across topology domains. Scheduler will schedule pods in a way which abides by the constraints. All topologySpreadConstraints are ANDed. */
+  /** topologySpreadConstraints describes how a group of pods ought to spread across topology domains. Scheduler will schedule pods in a way which abides by the constraints. All topologySpreadConstraints are ANDed. */
   topologySpreadConstraints?: TopologySpreadConstraint[]
-  /** If true the pod's hostname will be configured as the pod's FQDN, rather than the leaf name (the default). In Linux containers, this means setting the FQDN in the hostname field of the kernel (the nodename field of struct utsname). In Windows containers, this means setting the registry value of hostname for the registry key HKEY_LOCAL_MACHINE\\SYSTEM\\CurrentControlSet\\Services\\Tcpip\\Parameters to FQDN. If a pod does not have FQDN, this has no effect. Default to false. */
+  /** setHostnameAsFQDN if true the pod's hostname will be configured as the pod's FQDN, rather than the leaf name (the default). In Linux containers, this means setting the FQDN in the hostname field of the kernel (the nodename field of struct utsname). In Windows containers, this means setting the registry value of hostname for the registry key HKEY_LOCAL_MACHINE\\SYSTEM\\CurrentControlSet\\Services\\Tcpip\\Parameters to FQDN. If a pod does not have FQDN, this has no effect. Default to false. */
   setHostnameAsFQDN?: boolean
   /**
-   * Specifies the OS of the containers in the pod. Some pod and container fields are restricted if this is set.
+   * os specifies the OS of the containers in the pod. Some pod and container fields are restricted if this is set.
    *
    * If the OS field is set to linux, the following fields must be unset: -securityContext.windowsOptions
    *
-   * If the OS field is set to windows, following fields must be unset: - spec.hostPID - spec.hostIPC - spec.hostUsers - spec.resources - spec.securityContext.appArmorProfile - spec.securityContext.seLinuxOptions - spec.securityContext.seccompProfile - spec.securityContext.fsGroup - spec.securityContext.fsGroupChangePolicy - spec.securityContext.sysctls - spec.shareProcessNamespace - spec.securityContext.runAsUser - spec.securityContext.runAsGroup - spec.securityContext.supplementalGroups - spec.securityContext.supplementalGroupsPolicy - spec.containers[*].securityContext.appArmorProfile - spec.containers[*].securityContext.seLinuxOptions - spec.containers[*].securityContext.seccompProfile - spec.containers[*].securityContext.capabilities - spec.containers[*].securityContext.readOnlyRootFilesystem - spec.containers[*].securityContext.privileged - spec.containers[*].securityContext.allowPrivilegeEscalation - spec.containers[*].securityContext.procMount - spec.containers[*].securityContext.runAsUser - spec.containers[*].securityContext.runAsGroup
+   * If the OS field is set to windows, following fields must be unset: - spec.hostPID - spec.hostIPC - spec.hostUsers - spec.resources - spec.securityContext.appArmorProfile - spec.securityContext.seLinuxOptions - spec.securityContext.seccompProfile - spec.securityContext.fsGroup - spec.securityContext.fsGroupChangePolicy - spec.securityContext.sysctls - spec.shareProcessNamespace - spec.securityContext.runAsUser - spec.securityContext.runAsGroup - spec.securityContext.supplementalGroups - spec.securityContext.supplementalGroupsPolicy - spec.containers[*].securityContext.appArmorProfile - spec.containers[*].securityContext.seLinuxOptions - spec.containers[*].securityContext.seccompProfile - spec.containers[*].securityContext.capabilities - spec.containers[*].securityContext.readOnlyRootFilesystem - spec.containers[*].securityContext.privileged - spec.containers[*].securityContext.allowPrivilegeEscalation - spec.containers[*].securityContext.procMount - spec.containers[*].securityContext.runAsUser - spec.containers[*].securityContext.runAsGroup - spec.containers[*].securityContext.cgroupOptions
    */
   os?: PodOS
-  /** Use the host's user namespace. Optional: Default to true. If set to true or not present, the pod will be run in the host user namespace, useful for when the pod needs a feature only available to the host user namespace, such as loading a kernel module with CAP_SYS_MODULE. When set to false, a new userns is created for the pod. Setting false is useful for mitigating container breakout vulnerabilities even allowing users to run their containers as root without actually having root privileges on the host. */
+  /** hostUsers specifies whether to use the host's user namespace. Optional: Default to true. If set to true or not present, the pod will be run in the host user namespace, useful for when the pod needs a feature only available to the host user namespace, such as loading a kernel module with CAP_SYS_MODULE. When set to false, a new userns is created for the pod. Setting false is useful for mitigating container breakout vulnerabilities even allowing users to run their containers as root without actually having root privileges on the host. */
   hostUsers?: boolean
   /**
-   * SchedulingGates is an opaque list of values that if specified will block scheduling the pod. If schedulingGates is not empty, the pod will stay in the SchedulingGated state and the scheduler will not attempt to schedule the pod.
+   * schedulingGates is an opaque list of values that if specified will block scheduling the pod. If schedulingGates is not empty, the pod will stay in the SchedulingGated state and the scheduler will not attempt to schedule the pod.
    *
    * SchedulingGates can only be set at pod creation time, and be removed only afterwards.
    */
   schedulingGates?: PodSchedulingGate[]
-  /**
-   * ResourceClaims defines which ResourceClaims must be allocated and reserved before the Pod is allowed to start. The resources will be made available to those containers which consume them by name.
-   *
-   * This is a stable field but requires that the DynamicResourceAllocation feature gate is enabled.
-   *
-   * This field is immutable.
-   */
+  /** resourceClaims defines which ResourceClaims must be allocated and reserved before the Pod is allowed to start. The resources will be made available to those containers which consume them by name. This field is immutable. */
   resourceClaims?: PodResourceClaim[]
   /**
-   * Resources is the total amount of CPU and Memory resources required by all containers in the pod. It supports specifying Requests and Limits for "cpu", "memory" and "hugepages-" resource names only. ResourceClaims are not supported.
+   * resources is the total amount of CPU and Memory resources required by all containers in the pod. It supports specifying Requests and Limits for "cpu", "memory" and "hugepages-" resource names only. ResourceClaims are not supported.
    *
    * This field enables fine-grained control over resource allocation for the entire pod, allowing resource sharing among containers in a pod.
    *
-   * This is an alpha field and requires enabling the PodLevelResources feature gate.
+   * If a limit is not specified at the pod level, the pod is limited by the aggregate of its container limits: - For cpu and memory, the aggregate is used only if every init and regular container
+   *   specifies a limit; otherwise the pod is not limited for that resource.
+   * - For hugepages, the container limits are summed and unspecified values are treated as 0.
+   *
+   * More details: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   resources?: ResourceRequirements
   /**
-   * HostnameOverride specifies an explicit override for the pod's hostname as perceived by the pod. This field only specifies the pod's hostname and does not affect its DNS records. When this field is set to a non-empty string: - It takes precedence over the values set in `hostname` and `subdomain`. - The Pod's hostname will be set to this value. - `setHostnameAsFQDN` must be nil or set to false. - `hostNetwork` must be set to false.
+   * hostnameOverride specifies an explicit override for the pod's hostname as perceived by the pod. This field only specifies the pod's hostname and does not affect its DNS records. When this field is set to a non-empty string: - It takes precedence over the values set in `hostname` and `subdomain`. - The Pod's hostname will be set to this value. - `setHostnameAsFQDN` must be nil or set to false. - `hostNetwork` must be set to false.
    *
    * This field must be a valid DNS subdomain as defined in RFC 1123 and contain at most 64 characters.
    */
   hostnameOverride?: string
-  /** SchedulingGroup provides a reference to the immediate scheduling runtime grouping object that this Pod belongs to. This field is used by the scheduler to identify the group and apply the correct group scheduling policies. The association with a group also impacts other lifecycle aspects of a Pod that are relevant in a wider context of scheduling like preemption, resource attachment, etc. If not specified, the Pod is treated as a single unit in all of these aspects. The group object referenced by this field may not exist at the time the Pod is created. This field is immutable, but a group object with the same name may be recreated with different policies. Doing this during pod scheduling may result in the placement not conforming to the expected policies. */
+  /** schedulingGroup provides a reference to the immediate scheduling runtime grouping object that this Pod belongs to. This field is used by the scheduler to identify the group and apply the correct group scheduling policies. The association with a group also impacts other lifecycle aspects of a Pod that are relevant in a wider context of scheduling like preemption, resource attachment, etc. If not specified, the Pod is treated as a single unit in all of these aspects. The group object referenced by this field may not exist at the time the Pod is created. This field is immutable. The scheduler cannot distinguish PodGroup runtime instances that reuse the same namespace and name. Controllers should use a new PodGroup name for each runtime instance. Reusing a name for a PodGroup with different policies may result in Pod placement not conforming to the expected policies. */
   schedulingGroup?: PodSchedulingGroup
   /**
    * evictionResponders reference responders that react to Evictions based on EvictionRequests. Responders should observe and communicate through the Eviction Resource API to help with the graceful termination of a pod. The responders are selected sequentially, according to their specified priority.
@@ -4980,6 +5191,14 @@ export type PodSpec = {
    * The maximum length of the responders list is 10. Responders are not supported when the pod is part of a PodGroup (.spec.schedulingGroup is set). This field can only be set on creation and is immutable afterwards.
    */
   evictionResponders?: EvictionResponder[]
+  /**
+   * podNetwork selects whether a non-hostNetwork pod is attached to the pod network. "Default" attaches the pod to the pod network. "Isolated" gives the pod an isolated network namespace with only the loopback interface configured, not attached to the pod network. This field must be unset if hostNetwork is true. For non-hostNetwork pods, this behaves as if it was set to "Default" if it is not set. If a pod is "Isolated", hostPort and network-based probes and lifecycle handlers are not allowed. This field is immutable on Pods.
+   *
+   * Possible enum values:
+   *  - `"Default"` attaches the pod to the pod network (the network that Kubernetes connects every pod to unless the pod opts out). The container runtime performs its configured network plumbing and the pod is assigned pod IPs. This is the historical behavior (for non-hostNetwork pods).
+   *  - `"Isolated"` does not attach the pod to the pod network. The pod gets an isolated network namespace with only the loopback interface configured. The pod's podIPs are left unset and the pod is never selected into Services.
+   */
+  podNetwork?: string
 }
 
 /** PodStatus represents information about the status of a pod. Status may trail the actual state of a system, especially if the node that hosts the pod cannot contact the control plane. */
@@ -5034,20 +5253,28 @@ export type PodStatus = {
   qosClass?: string
   /** Statuses for any ephemeral containers that have run in this pod. Each ephemeral container in the pod should have at most one status in this list, and all statuses should be for containers in the pod. However this is not enforced. If a status for a non-existent container is present in the list, or the list has duplicate names, the behavior of various Kubernetes components is not defined and those statuses might be ignored. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-and-container-status */
   ephemeralContainerStatuses?: ContainerStatus[]
-  /** Status of resources resize desired for pod's containers. It is empty if no resources resize is pending. Any changes to container resources will automatically set this to "Proposed" Deprecated: Resize status is moved to two pod conditions PodResizePending and PodResizeInProgress. PodResizePending will track states where the spec has been resized, but the Kubelet has not yet allocated the resources. PodResizeInProgress will track in-progress resizes, and should be present whenever allocated resources != acknowledged resources. */
+  /**
+   * Status of resources resize desired for pod's containers. It is empty if no resources resize is pending. Any changes to container resources will automatically set this to "Proposed"
+   *
+   * Deprecated: Resize status is moved to two pod conditions PodResizePending and PodResizeInProgress. PodResizePending will track states where the spec has been resized, but the Kubelet has not yet allocated the resources. PodResizeInProgress will track in-progress resizes, and should be present whenever allocated resources != acknowledged resources.
+   */
   resize?: string
   /** Status of resource claims. */
   resourceClaimStatuses?: PodResourceClaimStatus[]
   /** Status of extended resource claim backed by DRA. */
   extendedResourceClaimStatus?: PodExtendedResourceClaimStatus
-  /** AllocatedResources is the total requests allocated for this pod by the node. If pod-level requests are not set, this will be the total requests aggregated across containers in the pod. */
+  /** AllocatedResources is the total requests allocated for this pod by the node, including pod.spec.overhead. If pod-level requests are not set, this will be the total requests aggregated across containers in the pod, plus pod.spec.overhead if specified. */
   allocatedResources?: Record<string, string>
-  /** Resources represents the compute resource requests and limits that have been applied at the pod level if pod-level requests or limits are set in PodSpec.Resources */
+  /** Resources represents the compute resource requests and limits that have been applied at the pod level if pod-level requests or limits are set in PodSpec.Resources, plus pod.spec.overhead if specified (for limits, only added to non-zero limits; kubelets prior to v1.38 may omit overhead from memory and hugepages requests when set in PodSpec.Resources). */
   resources?: ResourceRequirements
-  /** NodeAllocatableResourceClaimStatuses contains the status of node-allocatable resources that were allocated for this pod through DRA claims. This includes resources currently reported in v1.Node `status.allocatable` that are not extended resources (see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#extended-resources). Examples include "cpu", "memory", "ephemeral-storage", and hugepages. */
-  nodeAllocatableResourceClaimStatuses?: NodeAllocatableResourceClaimStatus[]
-  /** volumeHealth contains node-reported health for each volume the pod is using. Populated by the kubelet on the pod's node. */
-  volumeHealth?: PodVolumeHealth[]
+  /**
+   * extraNodeAllocatableResources lists node allocatable resources that the pod and its containers use in addition to their spec, for example for the devices allocated to the pod's DRA claims. The scheduler sets them before it binds the pod. Allowed are the resources that v1.Node reports in `status.allocatable` that are not extended resources (see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#extended-resources), such as "cpu", "memory", "ephemeral-storage", and "hugepages-<size>".
+   *
+   * The list has one pod entry, with an empty containerName, and at most one entry for each init or regular container. The pod's total footprint is its spec plus the pod entry, so the pod entry must cover what the container entries add to the peak of the spec, across the init, sidecar, and regular containers. For resources that the pod level resources (`spec.resources`) set, that value is the footprint and must already include the extra resources.
+   */
+  extraNodeAllocatableResources?: ExtraNodeAllocatableResource[]
+  /** VolumeStatuses contains the status of individual volumes used by this pod. This is an alpha field and requires enabling the CSIVolumeHealth or DynamicNodeLocalEphemeralVolumes feature gate. */
+  volumeStatuses?: PodVolumeStatus[]
 }
 
 /** PodTemplate describes a template for creating copies of a predefined pod. */
@@ -5056,36 +5283,43 @@ export type PodTemplate = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Template defines the pods that will be created from this pod template. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** template defines the pods that will be created from this pod template. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   template?: PodTemplateSpec
 }
 
 /** PodTemplateSpec describes the data a pod should have when created from a template */
 export type PodTemplateSpec = {
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Specification of the desired behavior of the pod. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec is the specification of the desired behavior of the pod. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: PodSpec
 }
 
-/** PodVolumeHealth contains health information for a volume used by a pod, reported by the CSI node plugin via the kubelet. */
-export type PodVolumeHealth = {
-  /** name matches an entry in pod.spec.volumes. */
+/** PodVolumeStatus represents the status of an individual volume used by a pod. */
+export type PodVolumeStatus = {
+  /** name matches an entry in pod.spec.volumes, or the name of a dynamically removed volume that is still unmounting on the node. */
   name: string
-  /** conditions is the set of adverse conditions reported by the CSI node plugin for this volume on this node. At most 16 conditions may be reported. */
-  healthConditions?: VolumeHealthCondition[]
-  /** lastTransitionTime is when the current set of conditions first appeared. */
-  lastTransitionTime?: string | null
+  /** healthStatus contains health reported by the CSI node plugin for this volume on the pod's node. Populated by the kubelet. This is an alpha field and requires enabling the CSIVolumeHealth feature gate. */
+  healthStatus?: VolumeHealthStatus
+  /**
+   * hostPhase represents the host-level preparation phase of the volume: Pending, HostMounted, Unmounting. Currently populated only for node-local ephemeral volume types supported for dynamic updates (configMap, secret, projected, emptyDir, and image). This is an alpha field and requires enabling the DynamicNodeLocalEphemeralVolumes feature gate.
+   *
+   * Possible enum values:
+   *  - `"HostMounted"` indicates that VolumeManager has successfully prepared and mounted the volume on the node host (marked ready in ActualStateOfWorld).
+   *  - `"Pending"` indicates that the volume has been added to pod.Spec.Volumes, and is waiting node allocation or host preparation/mounting by VolumeManager.
+   *  - `"Unmounting"` indicates that volume removal has been admitted and allocated by Kubelet, and Kubelet is waiting for any removed containers referencing the volume to terminate and tearing down the host mount.
+   */
+  hostPhase?: string
 }
 
 /** PortStatus represents the error condition of a service port */
 export type PortStatus = {
-  /** Port is the port number of the service port of which status is recorded here */
+  /** port is the port number of the service port of which status is recorded here */
   port: number
   /**
-   * Protocol is the protocol of the service port of which status is recorded here The supported values are: "TCP", "UDP", "SCTP"
+   * protocol is the protocol of the service port of which status is recorded here The supported values are: "TCP", "UDP", "SCTP"
    *
    * Possible enum values:
    *  - `"SCTP"` is the SCTP protocol.
@@ -5094,7 +5328,7 @@ export type PortStatus = {
    */
   protocol: string
   /**
-   * Error is to record the problem with the service port The format of the error shall comply with the following rules: - built-in error values shall be specified in this file and those shall use
+   * error is to record the problem with the service port The format of the error shall comply with the following rules: - built-in error values shall be specified in this file and those shall use
    *   CamelCase names
    * - cloud provider specific error values must have names that comply with the
    *   format foo.example.com/CamelCase.
@@ -5106,7 +5340,7 @@ export type PortStatus = {
 export type PortworxVolumeSource = {
   /** volumeID uniquely identifies a Portworx volume */
   volumeID: string
-  /** fSType represents the filesystem type to mount Must be a filesystem type supported by the host operating system. Ex. "ext4", "xfs". Implicitly inferred to be "ext4" if unspecified. */
+  /** fsType represents the filesystem type to mount Must be a filesystem type supported by the host operating system. Ex. "ext4", "xfs". Implicitly inferred to be "ext4" if unspecified. */
   fsType?: string
   /** readOnly defaults to false (read/write). ReadOnly here will force the ReadOnly setting in VolumeMounts. */
   readOnly?: boolean
@@ -5114,33 +5348,33 @@ export type PortworxVolumeSource = {
 
 /** An empty preferred scheduling term matches all objects with implicit weight 0 (i.e. it's a no-op). A null preferred scheduling term matches no objects (i.e. is also a no-op). */
 export type PreferredSchedulingTerm = {
-  /** Weight associated with matching the corresponding nodeSelectorTerm, in the range 1-100. */
+  /** weight is the weight associated with matching the corresponding nodeSelectorTerm, in the range 1-100. */
   weight: number
-  /** A node selector term, associated with the corresponding weight. */
+  /** preference is a node selector term, associated with the corresponding weight. */
   preference: NodeSelectorTerm
 }
 
 /** Probe describes a health check to be performed against a container to determine whether it is alive or ready to receive traffic. */
 export type Probe = {
-  /** Exec specifies a command to execute in the container. */
+  /** exec specifies a command to execute in the container. */
   exec?: ExecAction
-  /** HTTPGet specifies an HTTP GET request to perform. */
+  /** httpGet specifies an HTTP GET request to perform. */
   httpGet?: HTTPGetAction
-  /** TCPSocket specifies a connection to a TCP port. */
+  /** tcpSocket specifies a connection to a TCP port. */
   tcpSocket?: TCPSocketAction
-  /** GRPC specifies a GRPC HealthCheckRequest. */
+  /** grpc specifies a GRPC HealthCheckRequest. */
   grpc?: GRPCAction
-  /** Number of seconds after the container has started before liveness probes are initiated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
+  /** initialDelaySeconds is the number of seconds after the container has started before liveness probes are initiated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
   initialDelaySeconds?: number
-  /** Number of seconds after which the probe times out. Defaults to 1 second. Minimum value is 1. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
+  /** timeoutSeconds is the number of seconds after which the probe times out. Defaults to 1 second. Minimum value is 1. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes */
   timeoutSeconds?: number
-  /** How often (in seconds) to perform the probe. Default to 10 seconds. Minimum value is 1. */
+  /** periodSeconds is how often (in seconds) to perform the probe. Default to 10 seconds. Minimum value is 1. */
   periodSeconds?: number
-  /** Minimum consecutive successes for the probe to be considered successful after having failed. Defaults to 1. Must be 1 for liveness and startup. Minimum value is 1. */
+  /** successThreshold is the minimum consecutive successes for the probe to be considered successful after having failed. Defaults to 1. Must be 1 for liveness and startup. Minimum value is 1. */
   successThreshold?: number
-  /** Minimum consecutive failures for the probe to be considered failed after having succeeded. Defaults to 3. Minimum value is 1. */
+  /** failureThreshold is the minimum consecutive failures for the probe to be considered failed after having succeeded. Defaults to 3. Minimum value is 1. */
   failureThreshold?: number
-  /** Optional duration in seconds the pod needs to terminate gracefully upon probe failure. The grace period is the duration in seconds after the processes running in the pod are sent a termination signal and the time when the processes are forcibly halted with a kill signal. Set this value longer than the expected cleanup time for your process. If this value is nil, the pod's terminationGracePeriodSeconds will be used. Otherwise, this value overrides the value provided by the pod spec. Value must be non-negative integer. The value zero indicates stop immediately via the kill signal (no opportunity to shut down). This is a beta field and requires enabling ProbeTerminationGracePeriod feature gate. Minimum value is 1. spec.terminationGracePeriodSeconds is used if unset. */
+  /** terminationGracePeriodSeconds is the optional duration in seconds the pod needs to terminate gracefully upon probe failure. The grace period is the duration in seconds after the processes running in the pod are sent a termination signal and the time when the processes are forcibly halted with a kill signal. Set this value longer than the expected cleanup time for your process. If this value is nil, the pod's terminationGracePeriodSeconds will be used. Otherwise, this value overrides the value provided by the pod spec. Value must be non-negative integer. The value zero indicates stop immediately via the kill signal (no opportunity to shut down). This is a beta field and requires enabling ProbeTerminationGracePeriod feature gate. Minimum value is 1. spec.terminationGracePeriodSeconds is used if unset. */
   terminationGracePeriodSeconds?: number
 }
 
@@ -5150,7 +5384,7 @@ export type ProjectedVolumeSource = {
   sources?: VolumeProjection[] | null
   /** defaultMode are the mode bits used to set permissions on created files by default. Must be an octal value between 0000 and 0777 or a decimal value between 0 and 511. YAML accepts both octal and decimal values, JSON requires decimal values for mode bits. Directories within the path are not affected by this setting. This might be in conflict with other options that affect the file mode, like fsGroup, and the result can be other mode bits set. */
   defaultMode?: number
-  /** defaultUser is Optional: The owner UID of the created files by default. The defaultUser field is only used as a fallback when the item-level user field is unset. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** defaultUser is Optional: The owner UID of the created files by default. The defaultUser field is only used as a fallback when the item-level user field is unset. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   defaultUser?: number
 }
 
@@ -5216,37 +5450,37 @@ export type ReplicationController = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** If the Labels of a ReplicationController are empty, they are defaulted to be the same as the Pod(s) that the replication controller manages. Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. If the Labels of a ReplicationController are empty, they are defaulted to be the same as the Pod(s) that the replication controller manages. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Spec defines the specification of the desired behavior of the replication controller. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec defines the specification of the desired behavior of the replication controller. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: ReplicationControllerSpec
-  /** Status is the most recently observed status of the replication controller. This data may be out of date by some window of time. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the most recently observed status of the replication controller. This data may be out of date by some window of time. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: ReplicationControllerStatus
 }
 
 /** ReplicationControllerCondition describes the state of a replication controller at a certain point. */
 export type ReplicationControllerCondition = {
-  /** Type of replication controller condition. */
+  /** type is the type of replication controller condition. */
   type: string
-  /** Status of the condition, one of True, False, Unknown. */
+  /** status of the condition, one of True, False, Unknown. */
   status: string
-  /** The last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** The reason for the condition's last transition. */
+  /** reason is the reason for the condition's last transition. */
   reason?: string
-  /** A human readable message indicating details about the transition. */
+  /** message is a human readable message indicating details about the transition. */
   message?: string
 }
 
 /** ReplicationControllerSpec is the specification of a replication controller. */
 export type ReplicationControllerSpec = {
-  /** Replicas is the number of desired replicas. This is a pointer to distinguish between explicit zero and unspecified. Defaults to 1. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#what-is-a-replicationcontroller */
+  /** replicas is the number of desired replicas. This is a pointer to distinguish between explicit zero and unspecified. Defaults to 1. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#what-is-a-replicationcontroller */
   replicas?: number
-  /** Minimum number of seconds for which a newly created pod should be ready without any of its container crashing, for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready) */
+  /** minReadySeconds is the minimum number of seconds for which a newly created pod should be ready without any of its container crashing, for it to be considered available. Defaults to 0 (pod will be considered available as soon as it is ready) */
   minReadySeconds?: number
-  /** Selector is a label query over pods that should match the Replicas count. If Selector is empty, it is defaulted to the labels present on the Pod template. Label keys and values that must match in order to be controlled by this replication controller, if empty defaulted to labels on Pod template. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors */
+  /** selector is a label query over pods that should match the Replicas count. If Selector is empty, it is defaulted to the labels present on the Pod template. Label keys and values that must match in order to be controlled by this replication controller, if empty defaulted to labels on Pod template. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors */
   selector?: Record<string, string>
-  /** Template is the object that describes the pod that will be created if insufficient replicas are detected. This takes precedence over a TemplateRef. The only allowed template.spec.restartPolicy value is "Always". More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#pod-template */
+  /** template is the object that describes the pod that will be created if insufficient replicas are detected. This takes precedence over a TemplateRef. The only allowed template.spec.restartPolicy value is "Always". More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#pod-template */
   template?: PodTemplateSpec
 }
 
@@ -5268,28 +5502,28 @@ export type ReplicationControllerStatus = {
 
 /** ResourceClaim references one entry in PodSpec.ResourceClaims. */
 export type CoreV1ResourceClaim = {
-  /** Name must match the name of one entry in pod.spec.resourceClaims of the Pod where this field is used. It makes that resource available inside a container. */
+  /** name must match the name of one entry in pod.spec.resourceClaims of the Pod where this field is used. It makes that resource available inside a container. */
   name: string
-  /** Request is the name chosen for a request in the referenced claim. If empty, everything from the claim is made available, otherwise only the result of this request. */
+  /** request is the name chosen for a request in the referenced claim. If empty, everything from the claim is made available, otherwise only the result of this request. */
   request?: string
 }
 
 /** ResourceFieldSelector represents container resources (cpu, memory) and their output format */
 export type ResourceFieldSelector = {
-  /** Container name: required for volumes, optional for env vars */
+  /** containerName is the name of the container: required for volumes, optional for env vars */
   containerName?: string
-  /** Required: resource to select */
+  /** resource is the resource to select */
   resource: string
-  /** Specifies the output format of the exposed resources, defaults to "1" */
+  /** divisor optionally indicates how the resource from the container should be scaled. If unset or 0, the resource is not scaled (divisor is treated as 1). */
   divisor?: string
 }
 
 /** ResourceHealth represents the health of a resource. It has the latest device health information. This is a part of KEP https://kep.k8s.io/4680. */
 export type ResourceHealth = {
-  /** ResourceID is the unique identifier of the resource. See the ResourceID type for more information. */
+  /** resourceID is the unique identifier of the resource. See the ResourceID type for more information. */
   resourceID: string
   /**
-   * Health of the resource. can be one of:
+   * health of the resource. can be one of:
    *  - Healthy: operates as normal
    *  - Unhealthy: reported unhealthy. We consider this a temporary health issue
    *               since we do not have a mechanism today to distinguish
@@ -5300,7 +5534,7 @@ export type ResourceHealth = {
    * In future we may want to introduce the PermanentlyUnhealthy Status.
    */
   health?: string
-  /** Message provides human-readable context for Health (e.g. "ECC error count exceeded threshold"). This field is populated by the kubelet when ResourceHealthStatusMessage is enabled if the DRA plugin returns a message, and is null otherwise. */
+  /** message provides human-readable context for Health (e.g. "ECC error count exceeded threshold"). This field is populated by the kubelet when ResourceHealthStatusMessage is enabled if the DRA plugin returns a message, and is null otherwise. */
   message?: string
 }
 
@@ -5310,11 +5544,11 @@ export type ResourceQuota = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Spec defines the desired quota. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec defines the desired quota. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: ResourceQuotaSpec
-  /** Status defines the actual enforced quota and its current usage. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status defines the actual enforced quota and its current usage. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: ResourceQuotaStatus
 }
 
@@ -5322,7 +5556,7 @@ export type ResourceQuota = {
 export type ResourceQuotaSpec = {
   /** hard is the set of desired hard limits for each named resource. More info: https://kubernetes.io/docs/concepts/policy/resource-quotas/ */
   hard?: Record<string, string>
-  /** A collection of filters that must match each object tracked by a quota. If not specified, the quota matches all objects. */
+  /** scopes is a collection of filters that must match each object tracked by a quota. If not specified, the quota matches all objects. */
   scopes?: string[]
   /** scopeSelector is also a collection of filters like scopes that must match each object tracked by a quota but expressed using ScopeSelectorOperator in combination with possible values. For a resource to match, both scopes AND scopeSelector (if specified in spec), must be matched. */
   scopeSelector?: ScopeSelector
@@ -5330,22 +5564,24 @@ export type ResourceQuotaSpec = {
 
 /** ResourceQuotaStatus defines the enforced hard limits and observed use. */
 export type ResourceQuotaStatus = {
-  /** Hard is the set of enforced hard limits for each named resource. More info: https://kubernetes.io/docs/concepts/policy/resource-quotas/ */
+  /** hard is the set of enforced hard limits for each named resource. More info: https://kubernetes.io/docs/concepts/policy/resource-quotas/ */
   hard?: Record<string, string>
-  /** Used is the current observed total usage of the resource in the namespace. */
+  /** used is the current observed total usage of the resource in the namespace. */
   used?: Record<string, string>
 }
 
 /** ResourceRequirements describes the compute resource requirements. */
 export type ResourceRequirements = {
-  /** Limits describes the maximum amount of compute resources allowed. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
+  /**
+   * limits describes the maximum amount of compute resources allowed. For kubelet cgroup enforcement: - cpu and memory: a limit of 0 is treated the same as an unspecified limit. If
+   *   neither the container nor the pod specifies a limit, the resource is not limited.
+   * - hugepages: an unspecified limit is treated the same as a limit of 0. More details: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+   */
   limits?: Record<string, string>
-  /** Requests describes the minimum amount of compute resources required. If Requests is omitted for a container, it defaults to Limits if that is explicitly specified, otherwise to an implementation-defined value. Requests cannot exceed Limits. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
+  /** requests describes the minimum amount of compute resources required. If Requests is omitted for a container, it defaults to Limits if that is explicitly specified, otherwise to an implementation-defined value. Requests cannot exceed Limits. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
   requests?: Record<string, string>
   /**
-   * Claims lists the names of resources, defined in spec.resourceClaims, that are used by this container.
-   *
-   * This field depends on the DynamicResourceAllocation feature gate.
+   * claims lists the names of resources, defined in spec.resourceClaims, that are used by this container.
    *
    * This field is immutable. It can only be set for containers.
    */
@@ -5354,21 +5590,21 @@ export type ResourceRequirements = {
 
 /** ResourceStatus represents the status of a single resource allocated to a Pod. */
 export type ResourceStatus = {
-  /** Name of the resource. Must be unique within the pod and in case of non-DRA resource, match one of the resources from the pod spec. For DRA resources, the value must be "claim:<claim_name>/<request>" when container.resources.claims[*].request is set or "claim:<claim_name>" when container.resources.claims[*].request is empty. For DRA-backed extended resources, "claim:<claim_name>/<request>" is used when the claim name and request name are recorded in pod.status.extendedResourceClaimStatus. When this status is reported about a container, the "claim_name" and "request" must match one of the claims of this container. */
+  /** name of the resource. Must be unique within the pod and in case of non-DRA resource, match one of the resources from the pod spec. For DRA resources, the value must be "claim:<claim_name>/<request>" when container.resources.claims[*].request is set or "claim:<claim_name>" when container.resources.claims[*].request is empty. For DRA-backed extended resources, "claim:<claim_name>/<request>" is used when the claim name and request name are recorded in pod.status.extendedResourceClaimStatus. When this status is reported about a container, the "claim_name" and "request" must match one of the claims of this container. */
   name: string
-  /** List of unique resources health. Each element in the list contains an unique resource ID and its health. At a minimum, for the lifetime of a Pod, resource ID must uniquely identify the resource allocated to the Pod on the Node. If other Pod on the same Node reports the status with the same resource ID, it must be the same resource they share. See ResourceID type definition for a specific format it has in various use cases. */
+  /** resources is the list of unique resources health. Each element in the list contains an unique resource ID and its health. At a minimum, for the lifetime of a Pod, resource ID must uniquely identify the resource allocated to the Pod on the Node. If other Pod on the same Node reports the status with the same resource ID, it must be the same resource they share. See ResourceID type definition for a specific format it has in various use cases. */
   resources?: ResourceHealth[]
 }
 
 /** SELinuxOptions are the labels to be applied to the container */
 export type SELinuxOptions = {
-  /** User is a SELinux user label that applies to the container. */
+  /** user is a SELinux user label that applies to the container. */
   user?: string
-  /** Role is a SELinux role label that applies to the container. */
+  /** role is a SELinux role label that applies to the container. */
   role?: string
-  /** Type is a SELinux type label that applies to the container. */
+  /** type is a SELinux type label that applies to the container. */
   type?: string
-  /** Level is SELinux level label that applies to the container. */
+  /** level is SELinux level label that applies to the container. */
   level?: string
 }
 
@@ -5422,14 +5658,14 @@ export type ScaleIOVolumeSource = {
 
 /** A scope selector represents the AND of the selectors represented by the scoped-resource selector requirements. */
 export type ScopeSelector = {
-  /** A list of scope selector requirements by scope of the resources. */
+  /** matchExpressions is a list of scope selector requirements by scope of the resources. */
   matchExpressions?: ScopedResourceSelectorRequirement[]
 }
 
 /** A scoped-resource selector requirement is a selector that contains values, a scope name, and an operator that relates the scope name and values. */
 export type ScopedResourceSelectorRequirement = {
   /**
-   * The name of the scope that the selector applies to.
+   * scopeName is the name of the scope that the selector applies to.
    *
    * Possible enum values:
    *  - `"BestEffort"` Match all pod objects that have best effort quality of service
@@ -5442,7 +5678,7 @@ export type ScopedResourceSelectorRequirement = {
    */
   scopeName: string
   /**
-   * Represents a scope's relationship to a set of values. Valid operators are In, NotIn, Exists, DoesNotExist.
+   * operator represents a scope's relationship to a set of values. Valid operators are In, NotIn, Exists, DoesNotExist.
    *
    * Possible enum values:
    *  - `"DoesNotExist"`
@@ -5451,7 +5687,7 @@ export type ScopedResourceSelectorRequirement = {
    *  - `"NotIn"`
    */
   operator: string
-  /** An array of string values. If the operator is In or NotIn, the values array must be non-empty. If the operator is Exists or DoesNotExist, the values array must be empty. This array is replaced during a strategic merge patch. */
+  /** values is an array of string values. If the operator is In or NotIn, the values array must be non-empty. If the operator is Exists or DoesNotExist, the values array must be empty. This array is replaced during a strategic merge patch. */
   values?: string[]
 }
 
@@ -5460,16 +5696,19 @@ export type SeccompProfile = {
   /**
    * type indicates which kind of seccomp profile will be applied. Valid options are:
    *
-   * Localhost - a profile defined in a file on the node should be used. RuntimeDefault - the container runtime default profile should be used. Unconfined - no profile should be applied.
+   * Localhost - a profile defined in a file on the node should be used. RuntimeDefault - the container runtime default profile should be used. Unconfined - no profile should be applied. OCI - a profile pulled from an OCI registry should be used, merged with a base profile (see oci.baseProfile). Privileged containers cannot use it, whether it is set on the container or inherited from the pod. This is an alpha value and requires enabling the SecurityProfileOCI feature gate.
    *
    * Possible enum values:
    *  - `"Localhost"` indicates a profile defined in a file on the node should be used. The file's location relative to <kubelet-root-dir>/seccomp.
+   *  - `"OCI"` indicates a profile pulled from an OCI registry should be used.
    *  - `"RuntimeDefault"` represents the default container runtime seccomp profile.
    *  - `"Unconfined"` indicates no seccomp profile is applied (A.K.A. unconfined).
    */
   type: string
   /** localhostProfile indicates a profile defined in a file on the node should be used. The profile must be preconfigured on the node to work. Must be a descending path, relative to the kubelet's configured seccomp profile location. Must be set if type is "Localhost". Must NOT be set for any other type. */
   localhostProfile?: string
+  /** oci specifies a seccomp profile stored as an artifact in an OCI registry. The container runtime merges the profile with a base profile, so the effective profile permits an operation only if both permit it. Must be set if type is "OCI". Must NOT be set for any other type. This is an alpha field and requires enabling the SecurityProfileOCI feature gate. */
+  oci?: SecurityProfileOCI
 }
 
 /** Secret holds secret data of a certain type. The total bytes of the values in the Data field must be less than MaxSecretSize bytes. */
@@ -5478,15 +5717,15 @@ export type Secret = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Immutable, if set to true, ensures that data stored in the Secret cannot be updated (only object metadata can be modified). If not set to true, the field can be modified at any time. Defaulted to nil. */
+  /** immutable if set to true, ensures that data stored in the Secret cannot be updated (only object metadata can be modified). If not set to true, the field can be modified at any time. Defaulted to nil. */
   immutable?: boolean
-  /** Data contains the secret data. Each key must consist of alphanumeric characters, '-', '_' or '.'. The serialized form of the secret data is a base64 encoded string, representing the arbitrary (possibly non-string) data value here. Described in https://tools.ietf.org/html/rfc4648#section-4 */
+  /** data contains the secret data. Each key must consist of alphanumeric characters, '-', '_' or '.'. The serialized form of the secret data is a base64 encoded string, representing the arbitrary (possibly non-string) data value here. Described in https://tools.ietf.org/html/rfc4648#section-4 */
   data?: Record<string, string>
   /** stringData allows specifying non-binary secret data in string form. It is provided as a write-only input field for convenience. All keys and values are merged into the data field on write, overwriting any existing values. The stringData field is never output when reading from the API. */
   stringData?: Record<string, string>
-  /** Used to facilitate programmatic handling of secret data. More info: https://kubernetes.io/docs/concepts/configuration/secret/#secret-types */
+  /** type is used to facilitate programmatic handling of secret data. More info: https://kubernetes.io/docs/concepts/configuration/secret/#secret-types */
   type?: string
 }
 
@@ -5496,19 +5735,19 @@ export type Secret = {
  * The contents of the target Secret's Data field will represent the key-value pairs as environment variables.
  */
 export type SecretEnvSource = {
-  /** Name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
-  /** Specify whether the Secret must be defined */
+  /** optional specifies whether the Secret must be defined */
   optional?: boolean
 }
 
 /** SecretKeySelector selects a key of a Secret. */
 export type SecretKeySelector = {
-  /** Name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
-  /** The key of the secret to select from.  Must be a valid secret key. */
+  /** key is the key of the secret to select from.  Must be a valid secret key. */
   key: string
-  /** Specify whether the Secret or its key must be defined */
+  /** optional specifies whether the Secret or its key must be defined */
   optional?: boolean
 }
 
@@ -5518,7 +5757,7 @@ export type SecretKeySelector = {
  * The contents of the target Secret's Data field will be presented in a projected volume as files using the keys in the Data field as the file names. Note that this is identical to a secret volume source without the default mode.
  */
 export type SecretProjection = {
-  /** Name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
+  /** name of the referent. This field is effectively required, but due to backwards compatibility is allowed to be empty. Instances of this type with an empty value here are almost certainly wrong. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names */
   name?: string
   /** items if unspecified, each key-value pair in the Data field of the referenced Secret will be projected into the volume as a file whose name is the key and content is the value. If specified, the listed keys will be projected into the specified paths, and unlisted keys will not be present. If a key is specified which is not present in the Secret, the volume setup will error unless it is marked optional. Paths must be relative and may not contain the '..' path or start with '..'. */
   items?: KeyToPath[]
@@ -5548,29 +5787,29 @@ export type SecretVolumeSource = {
   defaultMode?: number
   /** optional field specify whether the Secret or its keys must be defined */
   optional?: boolean
-  /** defaultUser is Optional: The owner UID of the created files by default. The defaultUser field is only used as a fallback when the item-level user field is unset. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** defaultUser is Optional: The owner UID of the created files by default. The defaultUser field is only used as a fallback when the item-level user field is unset. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   defaultUser?: number
 }
 
 /** SecurityContext holds security configuration that will be applied to a container. Some fields are present in both SecurityContext and PodSecurityContext.  When both are set, the values in SecurityContext take precedence. */
 export type SecurityContext = {
-  /** The capabilities to add/drop when running containers. Defaults to the default set of capabilities granted by the container runtime. Note that this field cannot be set when spec.os.name is windows. */
+  /** capabilities is the capabilities to add/drop when running containers. Defaults to the default set of capabilities granted by the container runtime. Note that this field cannot be set when spec.os.name is windows. */
   capabilities?: Capabilities
-  /** Run container in privileged mode. Processes in privileged containers are essentially equivalent to root on the host. Defaults to false. Note that this field cannot be set when spec.os.name is windows. */
+  /** privileged indicates whether to run container in privileged mode. Processes in privileged containers are essentially equivalent to root on the host. Defaults to false. Note that this field cannot be set when spec.os.name is windows. */
   privileged?: boolean
-  /** The SELinux context to be applied to the container. If unspecified, the container runtime will allocate a random SELinux context for each container.  May also be set in PodSecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is windows. */
+  /** seLinuxOptions is the SELinux context to be applied to the container. If unspecified, the container runtime will allocate a random SELinux context for each container.  May also be set in PodSecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is windows. */
   seLinuxOptions?: SELinuxOptions
-  /** The Windows specific settings applied to all containers. If unspecified, the options from the PodSecurityContext will be used. If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is linux. */
+  /** windowsOptions is the Windows specific settings applied to all containers. If unspecified, the options from the PodSecurityContext will be used. If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is linux. */
   windowsOptions?: WindowsSecurityContextOptions
-  /** The UID to run the entrypoint of the container process. Defaults to user specified in image metadata if unspecified. May also be set in PodSecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is windows. */
+  /** runAsUser is the UID to run the entrypoint of the container process. Defaults to user specified in image metadata if unspecified. May also be set in PodSecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is windows. */
   runAsUser?: number
-  /** The GID to run the entrypoint of the container process. Uses runtime default if unset. May also be set in PodSecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is windows. */
+  /** runAsGroup is the GID to run the entrypoint of the container process. Uses runtime default if unset. May also be set in PodSecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. Note that this field cannot be set when spec.os.name is windows. */
   runAsGroup?: number
-  /** Indicates that the container must run as a non-root user. If true, the Kubelet will validate the image at runtime to ensure that it does not run as UID 0 (root) and fail to start the container if it does. If unset or false, no such validation will be performed. May also be set in PodSecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. */
+  /** runAsNonRoot indicates that the container must run as a non-root user. If true, the Kubelet will validate the image at runtime to ensure that it does not run as UID 0 (root) and fail to start the container if it does. If unset or false, no such validation will be performed. May also be set in PodSecurityContext.  If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. */
   runAsNonRoot?: boolean
-  /** Whether this container has a read-only root filesystem. Default is false. Note that this field cannot be set when spec.os.name is windows. */
+  /** readOnlyRootFilesystem indicates whether this container has a read-only root filesystem. Default is false. Note that this field cannot be set when spec.os.name is windows. */
   readOnlyRootFilesystem?: boolean
-  /** AllowPrivilegeEscalation controls whether a process can gain more privileges than its parent process. This bool directly controls if the no_new_privs flag will be set on the container process. AllowPrivilegeEscalation is true always when the container is: 1) run as Privileged 2) has CAP_SYS_ADMIN Note that this field cannot be set when spec.os.name is windows. */
+  /** allowPrivilegeEscalation controls whether a process can gain more privileges than its parent process. This bool directly controls if the no_new_privs flag will be set on the container process. AllowPrivilegeEscalation is true always when the container is: 1) run as Privileged 2) has CAP_SYS_ADMIN Note that this field cannot be set when spec.os.name is windows. */
   allowPrivilegeEscalation?: boolean
   /**
    * procMount denotes the type of proc mount to use for the containers. The default value is Default which uses the container runtime defaults for readonly paths and masked paths. Note that this field cannot be set when spec.os.name is windows.
@@ -5580,10 +5819,36 @@ export type SecurityContext = {
    *  - `"Unmasked"` bypasses the default masking behavior of the container runtime and ensures the newly created /proc the container stays in tact with no modifications.
    */
   procMount?: string
-  /** The seccomp options to use by this container. If seccomp options are provided at both the pod & container level, the container options override the pod options. Note that this field cannot be set when spec.os.name is windows. */
+  /** seccompProfile is the seccomp options to use by this container. If seccomp options are provided at both the pod & container level, the container options override the pod options. Note that this field cannot be set when spec.os.name is windows. */
   seccompProfile?: SeccompProfile
   /** appArmorProfile is the AppArmor options to use by this container. If set, this profile overrides the pod's appArmorProfile. Note that this field cannot be set when spec.os.name is windows. */
   appArmorProfile?: AppArmorProfile
+  /** cgroupOptions holds the cgroup options for this container. If mountMode is specified, the scheduler only places the pod on a node whose status.declaredFeatures includes CgroupOptions. (Alpha) This field requires the CgroupOptions feature gate to be enabled. This field cannot be set for ephemeral containers or when spec.os.name is windows. */
+  cgroupOptions?: CgroupOptions
+}
+
+/** SecurityProfileOCI references a security profile stored as an artifact in an OCI registry, with an optional base profile. */
+export type SecurityProfileOCI = {
+  /** ref is the OCI reference of the profile. It must be a digest-pinned reference in canonical form, registry/repository@<algorithm>:<digest>, with the registry spelled out (for example docker.io/library/profile, not profile or docker.io/profile). Tags are rejected. The digest algorithm must be sha256, sha384, or sha512. The maximum length is 1024 characters. Pull secrets are assembled in the same way as for the container image by looking up node credentials, service account image pull secrets, and pod spec image pull secrets. */
+  ref: string
+  /** baseProfile optionally specifies the base profile that the container runtime merges with the OCI profile. The effective profile permits an operation only if both permit it. When omitted, the container runtime default profile is the base; a Localhost base profile takes its place. */
+  baseProfile?: SecurityProfileOCIBase
+}
+
+/** SecurityProfileOCIBase specifies the base profile of an OCI security profile. */
+export type SecurityProfileOCIBase = {
+  /**
+   * type indicates which kind of base profile will be applied. Valid options are:
+   *
+   * Localhost - a profile defined in a file on the node should be used. RuntimeDefault - the container runtime default profile should be used.
+   *
+   * Possible enum values:
+   *  - `"Localhost"` indicates a profile defined in a file on the node should be used. For seccomp, the file's location is relative to <kubelet-root-dir>/seccomp.
+   *  - `"RuntimeDefault"` represents the default container runtime profile.
+   */
+  type: string
+  /** localhostProfile indicates a base profile defined in a file on the node should be used. The profile must be preconfigured on the node to work. Must be a non-empty descending path, relative to the kubelet's configured seccomp profile location, of at most 4096 characters. Must be set if type is "Localhost". Must NOT be set for any other type. */
+  localhostProfile?: string
 }
 
 /** Service is a named abstraction of software service (for example, mysql) consisting of local port (for example 3306) that the proxy listens on, and the selector that determines which pods will answer requests sent through the proxy. */
@@ -5592,11 +5857,11 @@ export type Service = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Spec defines the behavior of a service. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec defines the behavior of a service. https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec?: ServiceSpec
-  /** Most recently observed status of the service. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the most recently observed status of the service. Populated by the system. Read-only. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: ServiceStatus
 }
 
@@ -5606,13 +5871,13 @@ export type ServiceAccount = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Secrets is a list of the secrets in the same namespace that pods running using this ServiceAccount are allowed to use. Pods are only limited to this list if this service account has a "kubernetes.io/enforce-mountable-secrets" annotation set to "true". The "kubernetes.io/enforce-mountable-secrets" annotation is deprecated since v1.32. Prefer separate namespaces to isolate access to mounted secrets. This field should not be used to find auto-generated service account token secrets for use outside of pods. Instead, tokens can be requested directly using the TokenRequest API, or service account token secrets can be manually created. More info: https://kubernetes.io/docs/concepts/configuration/secret */
+  /** secrets is a list of the secrets in the same namespace that pods running using this ServiceAccount are allowed to use. Pods are only limited to this list if this service account has a "kubernetes.io/enforce-mountable-secrets" annotation set to "true". The "kubernetes.io/enforce-mountable-secrets" annotation is deprecated since v1.32. Prefer separate namespaces to isolate access to mounted secrets. This field should not be used to find auto-generated service account token secrets for use outside of pods. Instead, tokens can be requested directly using the TokenRequest API, or service account token secrets can be manually created. More info: https://kubernetes.io/docs/concepts/configuration/secret */
   secrets?: ObjectReference[]
-  /** ImagePullSecrets is a list of references to secrets in the same namespace to use for pulling any images in pods that reference this ServiceAccount. ImagePullSecrets are distinct from Secrets because Secrets can be mounted in the pod, but ImagePullSecrets are only accessed by the kubelet. More info: https://kubernetes.io/docs/concepts/containers/images/#specifying-imagepullsecrets-on-a-pod */
+  /** imagePullSecrets is a list of references to secrets in the same namespace to use for pulling any images in pods that reference this ServiceAccount. ImagePullSecrets are distinct from Secrets because Secrets can be mounted in the pod, but ImagePullSecrets are only accessed by the kubelet. More info: https://kubernetes.io/docs/concepts/containers/images/#specifying-imagepullsecrets-on-a-pod */
   imagePullSecrets?: LocalObjectReference[]
-  /** AutomountServiceAccountToken indicates whether pods running as this service account should have an API token automatically mounted. Can be overridden at the pod level. */
+  /** automountServiceAccountToken indicates whether pods running as this service account should have an API token automatically mounted. Can be overridden at the pod level. */
   automountServiceAccountToken?: boolean
 }
 
@@ -5624,16 +5889,16 @@ export type ServiceAccountTokenProjection = {
   expirationSeconds?: number
   /** path is the path relative to the mount point of the file to project the token into. */
   path: string
-  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Alpha) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
+  /** user is Optional: The owner UID of the created file. If specified, the item-level user field takes precedence over defaultUser. (Beta) This field requires the AtomicWriteVolumeUserFields feature gate to be enabled. */
   user?: number
 }
 
 /** ServicePort contains information on service's port. */
 export type ServicePort = {
-  /** The name of this port within the service. This must be a DNS_LABEL. All ports within a ServiceSpec must have unique names. When considering the endpoints for a Service, this must match the 'name' field in the EndpointPort. Optional if only one ServicePort is defined on this service. */
+  /** name is the name of this port within the service. This must be a DNS_LABEL. All ports within a ServiceSpec must have unique names. When considering the endpoints for a Service, this must match the 'name' field in the EndpointPort. Optional if only one ServicePort is defined on this service. */
   name?: string
   /**
-   * The IP protocol for this port. Supports "TCP", "UDP", and "SCTP". Default is TCP.
+   * protocol is the IP protocol for this port. Supports "TCP", "UDP", and "SCTP". Default is TCP.
    *
    * Possible enum values:
    *  - `"SCTP"` is the SCTP protocol.
@@ -5642,7 +5907,7 @@ export type ServicePort = {
    */
   protocol?: string
   /**
-   * The application protocol for this port. This is used as a hint for implementations to offer richer behavior for protocols that they understand. This field follows standard Kubernetes label syntax. Valid values are either:
+   * appProtocol is the application protocol for this port. This is used as a hint for implementations to offer richer behavior for protocols that they understand. This field follows standard Kubernetes label syntax. Valid values are either:
    *
    * * Un-prefixed protocol names - reserved for IANA standard service names (as per RFC-6335 and https://www.iana.org/assignments/service-names).
    *
@@ -5654,24 +5919,24 @@ export type ServicePort = {
    * * Other protocols should use implementation-defined prefixed names such as mycompany.com/my-custom-protocol.
    */
   appProtocol?: string
-  /** The port that will be exposed by this service. */
+  /** port is the port that will be exposed by this service. */
   port: number
-  /** Number or name of the port to access on the pods targeted by the service. Number must be in the range 1 to 65535. Name must be an IANA_SVC_NAME. If this is a string, it will be looked up as a named port in the target Pod's container ports. If this is not specified, the value of the 'port' field is used (an identity map). This field is ignored for services with clusterIP=None, and should be omitted or set equal to the 'port' field. More info: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service */
+  /** targetPort is the number or name of the port to access on the pods targeted by the service. Number must be in the range 1 to 65535. Name must be an IANA_SVC_NAME. If this is a string, it will be looked up as a named port in the target Pod's container ports. If this is not specified, the value of the 'port' field is used (an identity map). This field is ignored for services with clusterIP=None, and should be omitted or set equal to the 'port' field. More info: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service */
   targetPort?: number | string
-  /** The port on each node on which this service is exposed when type is NodePort or LoadBalancer.  Usually assigned by the system. If a value is specified, in-range, and not in use it will be used, otherwise the operation will fail.  If not specified, a port will be allocated if this Service requires one.  If this field is specified when creating a Service which does not need it, creation will fail. This field will be wiped when updating a Service to no longer need it (e.g. changing type from NodePort to ClusterIP). More info: https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport */
+  /** nodePort is the port on each node on which this service is exposed when type is NodePort or LoadBalancer.  Usually assigned by the system. If a value is specified, in-range, and not in use it will be used, otherwise the operation will fail.  If not specified, a port will be allocated if this Service requires one.  If this field is specified when creating a Service which does not need it, creation will fail. This field will be wiped when updating a Service to no longer need it (e.g. changing type from NodePort to ClusterIP). More info: https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport */
   nodePort?: number
 }
 
 /** ServiceSpec describes the attributes that a user creates on a service. */
 export type ServiceSpec = {
-  /** The list of ports that are exposed by this service. More info: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies */
+  /** ports is the list of ports that are exposed by this service. More info: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies */
   ports?: ServicePort[]
-  /** Route service traffic to pods with label keys and values matching this selector. If empty or not present, the service is assumed to have an external process managing its endpoints, which Kubernetes will not modify. Only applies to types ClusterIP, NodePort, and LoadBalancer. Ignored if type is ExternalName. More info: https://kubernetes.io/docs/concepts/services-networking/service/ */
+  /** selector routes service traffic to pods with label keys and values matching this selector. If empty or not present, the service is assumed to have an external process managing its endpoints, which Kubernetes will not modify. Only applies to types ClusterIP, NodePort, and LoadBalancer. Ignored if type is ExternalName. More info: https://kubernetes.io/docs/concepts/services-networking/service/ */
   selector?: Record<string, string>
   /** clusterIP is the IP address of the service and is usually assigned randomly. If an address is specified manually, is in-range (as per system configuration), and is not in use, it will be allocated to the service; otherwise creation of the service will fail. This field may not be changed through updates unless the type field is also being changed to ExternalName (which requires this field to be blank) or the type field is being changed from ExternalName (in which case this field may optionally be specified, as describe above).  Valid values are "None", empty string (""), or a valid IP address. Setting this to "None" makes a "headless service" (no virtual IP), which is useful when direct endpoint connections are preferred and proxying is not required.  Only applies to types ClusterIP, NodePort, and LoadBalancer. If this field is specified when creating a Service of type ExternalName, creation will fail. This field will be wiped when updating a Service to type ExternalName. More info: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies */
   clusterIP?: string
   /**
-   * ClusterIPs is a list of IP addresses assigned to this service, and are usually assigned randomly.  If an address is specified manually, is in-range (as per system configuration), and is not in use, it will be allocated to the service; otherwise creation of the service will fail. This field may not be changed through updates unless the type field is also being changed to ExternalName (which requires this field to be empty) or the type field is being changed from ExternalName (in which case this field may optionally be specified, as describe above).  Valid values are "None", empty string (""), or a valid IP address.  Setting this to "None" makes a "headless service" (no virtual IP), which is useful when direct endpoint connections are preferred and proxying is not required.  Only applies to types ClusterIP, NodePort, and LoadBalancer. If this field is specified when creating a Service of type ExternalName, creation will fail. This field will be wiped when updating a Service to type ExternalName.  If this field is not specified, it will be initialized from the clusterIP field.  If this field is specified, clients must ensure that clusterIPs[0] and clusterIP have the same value.
+   * clusterIPs is a list of IP addresses assigned to this service, and are usually assigned randomly.  If an address is specified manually, is in-range (as per system configuration), and is not in use, it will be allocated to the service; otherwise creation of the service will fail. This field may not be changed through updates unless the type field is also being changed to ExternalName (which requires this field to be empty) or the type field is being changed from ExternalName (in which case this field may optionally be specified, as describe above).  Valid values are "None", empty string (""), or a valid IP address.  Setting this to "None" makes a "headless service" (no virtual IP), which is useful when direct endpoint connections are preferred and proxying is not required.  Only applies to types ClusterIP, NodePort, and LoadBalancer. If this field is specified when creating a Service of type ExternalName, creation will fail. This field will be wiped when updating a Service to type ExternalName.  If this field is not specified, it will be initialized from the clusterIP field.  If this field is specified, clients must ensure that clusterIPs[0] and clusterIP have the same value.
    *
    * This field may hold a maximum of two entries (dual-stack IPs, in either order). These IPs must correspond to the values of the ipFamilies field. Both clusterIPs and ipFamilies are governed by the ipFamilyPolicy field. More info: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies
    */
@@ -5689,16 +5954,20 @@ export type ServiceSpec = {
   /** externalIPs is a list of IP addresses for which nodes in the cluster will also accept traffic for this service.  These IPs are not managed by Kubernetes.  The user is responsible for ensuring that traffic arrives at a node with this IP.  A common example is external load-balancers that are not part of the Kubernetes system. */
   externalIPs?: string[]
   /**
-   * Supports "ClientIP" and "None". Used to maintain session affinity. Enable client IP based session affinity. Must be ClientIP or None. Defaults to None. More info: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies
+   * sessionAffinity supports "ClientIP" and "None". Used to maintain session affinity. Enable client IP based session affinity. Must be ClientIP or None. Defaults to None. More info: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies
    *
    * Possible enum values:
    *  - `"ClientIP"` is the Client IP based.
    *  - `"None"` - no session affinity.
    */
   sessionAffinity?: string
-  /** Only applies to Service Type: LoadBalancer. This feature depends on whether the underlying cloud-provider supports specifying the loadBalancerIP when a load balancer is created. This field will be ignored if the cloud-provider does not support the feature. Deprecated: This field was under-specified and its meaning varies across implementations. Using it is non-portable and it may not support dual-stack. Users are encouraged to use implementation-specific annotations when available. */
+  /**
+   * loadBalancerIP only applies to Service Type: LoadBalancer. This feature depends on whether the underlying cloud-provider supports specifying the loadBalancerIP when a load balancer is created. This field will be ignored if the cloud-provider does not support the feature.
+   *
+   * Deprecated: This field was under-specified and its meaning varies across implementations. Using it is non-portable and it may not support dual-stack. Users are encouraged to use implementation-specific annotations when available.
+   */
   loadBalancerIP?: string
-  /** If specified and supported by the platform, this will restrict traffic through the cloud-provider load-balancer will be restricted to the specified client IPs. This field will be ignored if the cloud-provider does not support the feature." More info: https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/ */
+  /** loadBalancerSourceRanges If specified and supported by the platform, this will restrict traffic through the cloud-provider load-balancer will be restricted to the specified client IPs. This field will be ignored if the cloud-provider does not support the feature." More info: https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/ */
   loadBalancerSourceRanges?: string[]
   /** externalName is the external reference that discovery mechanisms will return as an alias for this service (e.g. a DNS CNAME record). No proxying will be involved.  Must be a lowercase RFC-1123 hostname (https://tools.ietf.org/html/rfc1123) and requires `type` to be "ExternalName". */
   externalName?: string
@@ -5717,13 +5986,13 @@ export type ServiceSpec = {
   /** sessionAffinityConfig contains the configurations of session affinity. */
   sessionAffinityConfig?: SessionAffinityConfig
   /**
-   * IPFamilies is a list of IP families (e.g. IPv4, IPv6) assigned to this service. This field is usually assigned automatically based on cluster configuration and the ipFamilyPolicy field. If this field is specified manually, the requested family is available in the cluster, and ipFamilyPolicy allows it, it will be used; otherwise creation of the service will fail. This field is conditionally mutable: it allows for adding or removing a secondary IP family, but it does not allow changing the primary IP family of the Service. Valid values are "IPv4" and "IPv6".  This field only applies to Services of types ClusterIP, NodePort, and LoadBalancer, and does apply to "headless" services. This field will be wiped when updating a Service to type ExternalName.
+   * ipFamilies is a list of IP families (e.g. IPv4, IPv6) assigned to this service. This field is usually assigned automatically based on cluster configuration and the ipFamilyPolicy field. If this field is specified manually, the requested family is available in the cluster, and ipFamilyPolicy allows it, it will be used; otherwise creation of the service will fail. This field is conditionally mutable: it allows for adding or removing a secondary IP family, but it does not allow changing the primary IP family of the Service. Valid values are "IPv4" and "IPv6".  This field only applies to Services of types ClusterIP, NodePort, and LoadBalancer, and does apply to "headless" services. This field will be wiped when updating a Service to type ExternalName.
    *
    * This field may hold a maximum of two entries (dual-stack families, in either order).  These families must correspond to the values of the clusterIPs field, if specified. Both clusterIPs and ipFamilies are governed by the ipFamilyPolicy field.
    */
   ipFamilies?: string[]
   /**
-   * IPFamilyPolicy represents the dual-stack-ness requested or required by this Service. If there is no value provided, then this field will be set to SingleStack. Services can be "SingleStack" (a single IP family), "PreferDualStack" (two IP families on dual-stack configured clusters or a single IP family on single-stack clusters), or "RequireDualStack" (two IP families on dual-stack configured clusters, otherwise fail). The ipFamilies and clusterIPs fields depend on the value of this field. This field will be wiped when updating a service to type ExternalName.
+   * ipFamilyPolicy represents the dual-stack-ness requested or required by this Service. If there is no value provided, then this field will be set to SingleStack. Services can be "SingleStack" (a single IP family), "PreferDualStack" (two IP families on dual-stack configured clusters or a single IP family on single-stack clusters), or "RequireDualStack" (two IP families on dual-stack configured clusters, otherwise fail). The ipFamilies and clusterIPs fields depend on the value of this field. This field will be wiped when updating a service to type ExternalName.
    *
    * Possible enum values:
    *  - `"PreferDualStack"` indicates that this service prefers dual-stack when the cluster is configured for dual-stack. If the cluster is not configured for dual-stack the service will be assigned a single IPFamily. If the IPFamily is not set in service.spec.ipFamilies then the service will be assigned the default IPFamily configured on the cluster
@@ -5736,14 +6005,14 @@ export type ServiceSpec = {
   /** loadBalancerClass is the class of the load balancer implementation this Service belongs to. If specified, the value of this field must be a label-style identifier, with an optional prefix, e.g. "internal-vip" or "example.com/internal-vip". Unprefixed names are reserved for end-users. This field can only be set when the Service type is 'LoadBalancer'. If not set, the default load balancer implementation is used, today this is typically done through the cloud provider integration, but should apply for any default implementation. If set, it is assumed that a load balancer implementation is watching for Services with a matching class. Any default load balancer implementation (e.g. cloud providers) should ignore Services that set this field. This field can only be set when creating or updating a Service to type 'LoadBalancer'. Once set, it can not be changed. This field will be wiped when a service is updated to a non 'LoadBalancer' type. */
   loadBalancerClass?: string
   /**
-   * InternalTrafficPolicy describes how nodes distribute service traffic they receive on the ClusterIP. If set to "Local", the proxy will assume that pods only want to talk to endpoints of the service on the same node as the pod, dropping the traffic if there are no local endpoints. The default value, "Cluster", uses the standard behavior of routing to all endpoints evenly (possibly modified by topology and other features).
+   * internalTrafficPolicy describes how nodes distribute service traffic they receive on the ClusterIP. If set to "Local", the proxy will assume that pods only want to talk to endpoints of the service on the same node as the pod, dropping the traffic if there are no local endpoints. The default value, "Cluster", uses the standard behavior of routing to all endpoints evenly (possibly modified by topology and other features).
    *
    * Possible enum values:
    *  - `"Cluster"` routes traffic to all endpoints.
    *  - `"Local"` routes traffic only to endpoints on the same node as the client pod (dropping the traffic if there are no local endpoints).
    */
   internalTrafficPolicy?: string
-  /** TrafficDistribution offers a way to express preferences for how traffic is distributed to Service endpoints. Implementations can use this field as a hint, but are not required to guarantee strict adherence. If the field is not set, the implementation will apply its default routing strategy. If set to "PreferClose", implementations should prioritize endpoints that are in the same zone. */
+  /** trafficDistribution offers a way to express preferences for how traffic is distributed to Service endpoints. Implementations can use this field as a hint, but are not required to guarantee strict adherence. If the field is not set, the implementation will apply its default routing strategy. If set to "PreferClose", implementations should prioritize endpoints that are in the same zone. */
   trafficDistribution?: string
 }
 
@@ -5763,7 +6032,7 @@ export type SessionAffinityConfig = {
 
 /** SleepAction describes a "sleep" action. */
 export type SleepAction = {
-  /** Seconds is the number of seconds to sleep. */
+  /** seconds is the number of seconds to sleep. */
   seconds: number
 }
 
@@ -5797,28 +6066,28 @@ export type StorageOSVolumeSource = {
 
 /** Sysctl defines a kernel parameter to be set */
 export type Sysctl = {
-  /** Name of a property to set */
+  /** name of a property to set */
   name: string
-  /** Value of a property to set */
+  /** value of a property to set */
   value: string
 }
 
 /** TCPSocketAction describes an action based on opening a socket */
 export type TCPSocketAction = {
-  /** Number or name of the port to access on the container. Number must be in the range 1 to 65535. Name must be an IANA_SVC_NAME. */
+  /** port is the number or name of the port to access on the container. Number must be in the range 1 to 65535. Name must be an IANA_SVC_NAME. */
   port: number | string
-  /** Optional: Host name to connect to, defaults to the pod IP. */
+  /** host is the optional host name to connect to, defaults to the pod IP. */
   host?: string
 }
 
 /** The node this Taint is attached to has the "effect" on any pod that does not tolerate the Taint. */
 export type Taint = {
-  /** Required. The taint key to be applied to a node. */
+  /** key is the taint key to be applied to a node. Required. The taint key to be applied to a node. */
   key: string
-  /** The taint value corresponding to the taint key. */
+  /** value is the taint value corresponding to the taint key. */
   value?: string
   /**
-   * Required. The effect of the taint on pods that do not tolerate the taint. Valid effects are NoSchedule, PreferNoSchedule and NoExecute.
+   * effect is the effect of the taint on pods that do not tolerate the taint. Required. Valid effects are NoSchedule, PreferNoSchedule and NoExecute.
    *
    * Possible enum values:
    *  - `"NoExecute"` Evict any already-running pods that do not tolerate the taint. Currently enforced by NodeController.
@@ -5826,16 +6095,16 @@ export type Taint = {
    *  - `"PreferNoSchedule"` Like TaintEffectNoSchedule, but the scheduler tries not to schedule new pods onto the node, rather than prohibiting new pods from scheduling onto the node entirely. Enforced by the scheduler.
    */
   effect: string
-  /** TimeAdded represents the time at which the taint was added. */
+  /** timeAdded represents the time at which the taint was added. */
   timeAdded?: string
 }
 
 /** The pod this Toleration is attached to tolerates any taint that matches the triple <key,value,effect> using the matching operator <operator>. */
 export type Toleration = {
-  /** Key is the taint key that the toleration applies to. Empty means match all taint keys. If the key is empty, operator must be Exists; this combination means to match all values and all keys. */
+  /** key is the taint key that the toleration applies to. Empty means match all taint keys. If the key is empty, operator must be Exists; this combination means to match all values and all keys. */
   key?: string
   /**
-   * Operator represents a key's relationship to the value. Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal. Exists is equivalent to wildcard for value, so that a pod can tolerate all taints of a particular category. Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+   * operator represents a key's relationship to the value. Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal. Exists is equivalent to wildcard for value, so that a pod can tolerate all taints of a particular category. Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
    *
    * Possible enum values:
    *  - `"Equal"`
@@ -5844,10 +6113,10 @@ export type Toleration = {
    *  - `"Lt"`
    */
   operator?: string
-  /** Value is the taint value the toleration matches to. If the operator is Exists, the value should be empty, otherwise just a regular string. */
+  /** value is the taint value the toleration matches to. If the operator is Exists, the value should be empty, otherwise just a regular string. */
   value?: string
   /**
-   * Effect indicates the taint effect to match. Empty means match all taint effects. When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+   * effect indicates the taint effect to match. Empty means match all taint effects. When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
    *
    * Possible enum values:
    *  - `"NoExecute"` Evict any already-running pods that do not tolerate the taint. Currently enforced by NodeController.
@@ -5855,32 +6124,32 @@ export type Toleration = {
    *  - `"PreferNoSchedule"` Like TaintEffectNoSchedule, but the scheduler tries not to schedule new pods onto the node, rather than prohibiting new pods from scheduling onto the node entirely. Enforced by the scheduler.
    */
   effect?: string
-  /** TolerationSeconds represents the period of time the toleration (which must be of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default, it is not set, which means tolerate the taint forever (do not evict). Zero and negative values will be treated as 0 (evict immediately) by the system. */
+  /** tolerationSeconds represents the period of time the toleration (which must be of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default, it is not set, which means tolerate the taint forever (do not evict). Zero and negative values will be treated as 0 (evict immediately) by the system. */
   tolerationSeconds?: number
 }
 
 /** A topology selector requirement is a selector that matches given label. This is an alpha feature and may change in the future. */
 export type TopologySelectorLabelRequirement = {
-  /** The label key that the selector applies to. */
+  /** key is the label key that the selector applies to. */
   key: string
-  /** An array of string values. One value must match the label to be selected. Each entry in Values is ORed. */
+  /** values is an array of string values. One value must match the label to be selected. Each entry in values is ORed. */
   values: string[]
 }
 
 /** A topology selector term represents the result of label queries. A null or empty topology selector term matches no objects. The requirements of them are ANDed. It provides a subset of functionality as NodeSelectorTerm. This is an alpha feature and may change in the future. */
 export type TopologySelectorTerm = {
-  /** A list of topology selector requirements by labels. */
+  /** matchLabelExpressions is a list of topology selector requirements by labels. Usage: Fields of type []TopologySelectorTerm must be listType=atomic. A list of topology selector requirements by labels. */
   matchLabelExpressions?: TopologySelectorLabelRequirement[]
 }
 
 /** TopologySpreadConstraint specifies how to spread matching pods among the given topology. */
 export type TopologySpreadConstraint = {
-  /** MaxSkew describes the degree to which pods may be unevenly distributed. When `whenUnsatisfiable=DoNotSchedule`, it is the maximum permitted difference between the number of matching pods in the target topology and the global minimum. The global minimum is the minimum number of matching pods in an eligible domain or zero if the number of eligible domains is less than MinDomains. For example, in a 3-zone cluster, MaxSkew is set to 1, and pods with the same labelSelector spread as 2/2/1: In this case, the global minimum is 1. | zone1 | zone2 | zone3 | |  P P  |  P P  |   P   | - if MaxSkew is 1, incoming pod can only be scheduled to zone3 to become 2/2/2; scheduling it onto zone1(zone2) would make the ActualSkew(3-1) on zone1(zone2) violate MaxSkew(1). - if MaxSkew is 2, incoming pod can be scheduled onto any zone. When `whenUnsatisfiable=ScheduleAnyway`, it is used to give higher precedence to topologies that satisfy it. It's a required field. Default value is 1 and 0 is not allowed. */
+  /** maxSkew describes the degree to which pods may be unevenly distributed. When `whenUnsatisfiable=DoNotSchedule`, it is the maximum permitted difference between the number of matching pods in the target topology and the global minimum. The global minimum is the minimum number of matching pods in an eligible domain or zero if the number of eligible domains is less than MinDomains. For example, in a 3-zone cluster, MaxSkew is set to 1, and pods with the same labelSelector spread as 2/2/1: In this case, the global minimum is 1. | zone1 | zone2 | zone3 | |  P P  |  P P  |   P   | - if MaxSkew is 1, incoming pod can only be scheduled to zone3 to become 2/2/2; scheduling it onto zone1(zone2) would make the ActualSkew(3-1) on zone1(zone2) violate MaxSkew(1). - if MaxSkew is 2, incoming pod can be scheduled onto any zone. When `whenUnsatisfiable=ScheduleAnyway`, it is used to give higher precedence to topologies that satisfy it. It's a required field. Default value is 1 and 0 is not allowed. */
   maxSkew: number
-  /** TopologyKey is the key of node labels. Nodes that have a label with this key and identical values are considered to be in the same topology. We consider each <key, value> as a "bucket", and try to put balanced number of pods into each bucket. We define a domain as a particular instance of a topology. Also, we define an eligible domain as a domain whose nodes meet the requirements of nodeAffinityPolicy and nodeTaintsPolicy. e.g. If TopologyKey is "kubernetes.io/hostname", each Node is a domain of that topology. And, if TopologyKey is "topology.kubernetes.io/zone", each zone is a domain of that topology. It's a required field. */
+  /** topologyKey is the key of node labels. Nodes that have a label with this key and identical values are considered to be in the same topology. We consider each <key, value> as a "bucket", and try to put balanced number of pods into each bucket. We define a domain as a particular instance of a topology. Also, we define an eligible domain as a domain whose nodes meet the requirements of nodeAffinityPolicy and nodeTaintsPolicy. e.g. If TopologyKey is "kubernetes.io/hostname", each Node is a domain of that topology. And, if TopologyKey is "topology.kubernetes.io/zone", each zone is a domain of that topology. It's a required field. */
   topologyKey: string
   /**
-   * WhenUnsatisfiable indicates how to deal with a pod if it doesn't satisfy the spread constraint. - DoNotSchedule (default) tells the scheduler not to schedule it. - ScheduleAnyway tells the scheduler to schedule the pod in any location,
+   * whenUnsatisfiable indicates how to deal with a pod if it doesn't satisfy the spread constraint. - DoNotSchedule (default) tells the scheduler not to schedule it. - ScheduleAnyway tells the scheduler to schedule the pod in any location,
    *   but giving higher precedence to topologies that would help reduce the
    *   skew.
    * A constraint is considered "Unsatisfiable" for an incoming pod if and only if every possible node assignment for that pod would violate "MaxSkew" on some topology. For example, in a 3-zone cluster, MaxSkew is set to 1, and pods with the same labelSelector spread as 3/1/1: | zone1 | zone2 | zone3 | | P P P |   P   |   P   | If WhenUnsatisfiable is set to DoNotSchedule, incoming pod can only be scheduled to zone2(zone3) to become 3/2/1(3/1/2) as ActualSkew(2-1) on zone2(zone3) satisfies MaxSkew(1). In other words, the cluster can still be imbalanced, but scheduler won't make it *more* imbalanced. It's a required field.
@@ -5890,16 +6159,16 @@ export type TopologySpreadConstraint = {
    *  - `"ScheduleAnyway"` instructs the scheduler to schedule the pod even if constraints are not satisfied.
    */
   whenUnsatisfiable: string
-  /** LabelSelector is used to find matching pods. Pods that match this label selector are counted to determine the number of pods in their corresponding topology domain. */
+  /** labelSelector is used to find matching pods. Pods that match this label selector are counted to determine the number of pods in their corresponding topology domain. */
   labelSelector?: LabelSelector
   /**
-   * MinDomains indicates a minimum number of eligible domains. When the number of eligible domains with matching topology keys is less than minDomains, Pod Topology Spread treats "global minimum" as 0, and then the calculation of Skew is performed. And when the number of eligible domains with matching topology keys equals or greater than minDomains, this value has no effect on scheduling. As a result, when the number of eligible domains is less than minDomains, scheduler won't schedule more than maxSkew Pods to those domains. If value is nil, the constraint behaves as if MinDomains is equal to 1. Valid values are integers greater than 0. When value is not nil, WhenUnsatisfiable must be DoNotSchedule.
+   * minDomains indicates a minimum number of eligible domains. When the number of eligible domains with matching topology keys is less than minDomains, Pod Topology Spread treats "global minimum" as 0, and then the calculation of Skew is performed. And when the number of eligible domains with matching topology keys equals or greater than minDomains, this value has no effect on scheduling. As a result, when the number of eligible domains is less than minDomains, scheduler won't schedule more than maxSkew Pods to those domains. If value is nil, the constraint behaves as if MinDomains is equal to 1. Valid values are integers greater than 0. When value is not nil, WhenUnsatisfiable must be DoNotSchedule.
    *
    * For example, in a 3-zone cluster, MaxSkew is set to 2, MinDomains is set to 5 and pods with the same labelSelector spread as 2/2/2: | zone1 | zone2 | zone3 | |  P P  |  P P  |  P P  | The number of domains is less than 5(MinDomains), so "global minimum" is treated as 0. In this situation, new pod with the same labelSelector cannot be scheduled, because computed skew will be 3(3 - 0) if new Pod is scheduled to any of the three zones, it will violate MaxSkew.
    */
   minDomains?: number
   /**
-   * NodeAffinityPolicy indicates how we will treat Pod's nodeAffinity/nodeSelector when calculating pod topology spread skew. Options are: - Honor: only nodes matching nodeAffinity/nodeSelector are included in the calculations. - Ignore: nodeAffinity/nodeSelector are ignored. All nodes are included in the calculations.
+   * nodeAffinityPolicy indicates how we will treat Pod's nodeAffinity/nodeSelector when calculating pod topology spread skew. Options are: - Honor: only nodes matching nodeAffinity/nodeSelector are included in the calculations. - Ignore: nodeAffinity/nodeSelector are ignored. All nodes are included in the calculations.
    *
    * If this value is nil, the behavior is equivalent to the Honor policy.
    *
@@ -5909,7 +6178,7 @@ export type TopologySpreadConstraint = {
    */
   nodeAffinityPolicy?: string
   /**
-   * NodeTaintsPolicy indicates how we will treat node taints when calculating pod topology spread skew. Options are: - Honor: nodes without taints, along with tainted nodes for which the incoming pod has a toleration, are included. - Ignore: node taints are ignored. All nodes are included.
+   * nodeTaintsPolicy indicates how we will treat node taints when calculating pod topology spread skew. Options are: - Honor: nodes without taints, along with tainted nodes for which the incoming pod has a toleration, are included. - Ignore: node taints are ignored. All nodes are included.
    *
    * If this value is nil, the behavior is equivalent to the Ignore policy.
    *
@@ -5919,7 +6188,7 @@ export type TopologySpreadConstraint = {
    */
   nodeTaintsPolicy?: string
   /**
-   * MatchLabelKeys is a set of pod label keys to select the pods over which spreading will be calculated. The keys are used to lookup values from the incoming pod labels, those key-value labels are ANDed with labelSelector to select the group of existing pods over which spreading will be calculated for the incoming pod. The same key is forbidden to exist in both MatchLabelKeys and LabelSelector. MatchLabelKeys cannot be set when LabelSelector isn't set. Keys that don't exist in the incoming pod labels will be ignored. A null or empty list means only match against labelSelector.
+   * matchLabelKeys is a set of pod label keys to select the pods over which spreading will be calculated. The keys are used to lookup values from the incoming pod labels, those key-value labels are ANDed with labelSelector to select the group of existing pods over which spreading will be calculated for the incoming pod. The same key is forbidden to exist in both MatchLabelKeys and LabelSelector. MatchLabelKeys cannot be set when LabelSelector isn't set. Keys that don't exist in the incoming pod labels will be ignored. A null or empty list means only match against labelSelector.
    *
    * This is a beta field and requires the MatchLabelKeysInPodTopologySpread feature gate to be enabled (enabled by default).
    */
@@ -5928,23 +6197,23 @@ export type TopologySpreadConstraint = {
 
 /** TypedLocalObjectReference contains enough information to let you locate the typed referenced object inside the same namespace. */
 export type TypedLocalObjectReference = {
-  /** APIGroup is the group for the resource being referenced. If APIGroup is not specified, the specified Kind must be in the core API group. For any other third-party types, APIGroup is required. */
+  /** apiGroup is the group for the resource being referenced. If APIGroup is not specified, the specified Kind must be in the core API group. For any other third-party types, APIGroup is required. */
   apiGroup?: string | null
-  /** Kind is the type of resource being referenced */
+  /** kind is the type of resource being referenced */
   kind: string
-  /** Name is the name of resource being referenced */
+  /** name is the name of resource being referenced */
   name: string
 }
 
 /** TypedObjectReference contains enough information to let you locate the typed referenced object */
 export type TypedObjectReference = {
-  /** APIGroup is the group for the resource being referenced. If APIGroup is not specified, the specified Kind must be in the core API group. For any other third-party types, APIGroup is required. */
+  /** apiGroup is the group for the resource being referenced. If APIGroup is not specified, the specified Kind must be in the core API group. For any other third-party types, APIGroup is required. */
   apiGroup?: string | null
-  /** Kind is the type of resource being referenced */
+  /** kind is the type of resource being referenced */
   kind: string
-  /** Name is the name of resource being referenced */
+  /** name is the name of resource being referenced */
   name: string
-  /** Namespace is the namespace of resource being referenced Note that when a namespace is specified, a gateway.networking.k8s.io/ReferenceGrant object is required in the referent namespace to allow that namespace's owner to accept the reference. See the ReferenceGrant documentation for details. (Alpha) This field requires the CrossNamespaceVolumeDataSource feature gate to be enabled. */
+  /** namespace is the namespace of resource being referenced Note that when a namespace is specified, a gateway.networking.k8s.io/ReferenceGrant object is required in the referent namespace to allow that namespace's owner to accept the reference. See the ReferenceGrant documentation for details. (Alpha) This field requires the CrossNamespaceVolumeDataSource feature gate to be enabled. */
   namespace?: string
 }
 
@@ -5956,11 +6225,23 @@ export type Volume = {
   hostPath?: HostPathVolumeSource
   /** emptyDir represents a temporary directory that shares a pod's lifetime. More info: https://kubernetes.io/docs/concepts/storage/volumes#emptydir */
   emptyDir?: EmptyDirVolumeSource
-  /** gcePersistentDisk represents a GCE Disk resource that is attached to a kubelet's host machine and then exposed to the pod. Deprecated: GCEPersistentDisk is deprecated. All operations for the in-tree gcePersistentDisk type are redirected to the pd.csi.storage.gke.io CSI driver. More info: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk */
+  /**
+   * gcePersistentDisk represents a GCE Disk resource that is attached to a kubelet's host machine and then exposed to the pod.
+   *
+   * Deprecated: GCEPersistentDisk is deprecated. All operations for the in-tree gcePersistentDisk type are redirected to the pd.csi.storage.gke.io CSI driver. More info: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk
+   */
   gcePersistentDisk?: GCEPersistentDiskVolumeSource
-  /** awsElasticBlockStore represents an AWS Disk resource that is attached to a kubelet's host machine and then exposed to the pod. Deprecated: AWSElasticBlockStore is deprecated. All operations for the in-tree awsElasticBlockStore type are redirected to the ebs.csi.aws.com CSI driver. More info: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore */
+  /**
+   * awsElasticBlockStore represents an AWS Disk resource that is attached to a kubelet's host machine and then exposed to the pod.
+   *
+   * Deprecated: AWSElasticBlockStore is deprecated. All operations for the in-tree awsElasticBlockStore type are redirected to the ebs.csi.aws.com CSI driver. More info: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore
+   */
   awsElasticBlockStore?: AWSElasticBlockStoreVolumeSource
-  /** gitRepo represents a git repository at a particular revision. Deprecated: GitRepo is deprecated. To provision a container with a git repo, mount an EmptyDir into an InitContainer that clones the repo using git, then mount the EmptyDir into the Pod's container. */
+  /**
+   * gitRepo represents a git repository at a particular revision.
+   *
+   * Deprecated: GitRepo is deprecated. To provision a container with a git repo, mount an EmptyDir into an InitContainer that clones the repo using git, then mount the EmptyDir into the Pod's container.
+   */
   gitRepo?: GitRepoVolumeSource
   /** secret represents a secret that should populate this volume. More info: https://kubernetes.io/docs/concepts/storage/volumes#secret */
   secret?: SecretVolumeSource
@@ -5968,43 +6249,99 @@ export type Volume = {
   nfs?: NFSVolumeSource
   /** iscsi represents an ISCSI Disk resource that is attached to a kubelet's host machine and then exposed to the pod. More info: https://kubernetes.io/docs/concepts/storage/volumes/#iscsi */
   iscsi?: ISCSIVolumeSource
-  /** glusterfs represents a Glusterfs mount on the host that shares a pod's lifetime. Deprecated: Glusterfs is deprecated and the in-tree glusterfs type is no longer supported. */
+  /**
+   * glusterfs represents a Glusterfs mount on the host that shares a pod's lifetime.
+   *
+   * Deprecated: Glusterfs is deprecated and the in-tree glusterfs type is no longer supported.
+   */
   glusterfs?: GlusterfsVolumeSource
-  /** persistentVolumeClaimVolumeSource represents a reference to a PersistentVolumeClaim in the same namespace. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims */
+  /** persistentVolumeClaim represents a reference to a PersistentVolumeClaim in the same namespace. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims */
   persistentVolumeClaim?: PersistentVolumeClaimVolumeSource
-  /** rbd represents a Rados Block Device mount on the host that shares a pod's lifetime. Deprecated: RBD is deprecated and the in-tree rbd type is no longer supported. */
+  /**
+   * rbd represents a Rados Block Device mount on the host that shares a pod's lifetime.
+   *
+   * Deprecated: RBD is deprecated and the in-tree rbd type is no longer supported.
+   */
   rbd?: RBDVolumeSource
-  /** flexVolume represents a generic volume resource that is provisioned/attached using an exec based plugin. Deprecated: FlexVolume is deprecated. Consider using a CSIDriver instead. */
+  /**
+   * flexVolume represents a generic volume resource that is provisioned/attached using an exec based plugin.
+   *
+   * Deprecated: FlexVolume is deprecated. Consider using a CSIDriver instead.
+   */
   flexVolume?: FlexVolumeSource
-  /** cinder represents a cinder volume attached and mounted on kubelets host machine. Deprecated: Cinder is deprecated. All operations for the in-tree cinder type are redirected to the cinder.csi.openstack.org CSI driver. More info: https://examples.k8s.io/mysql-cinder-pd/README.md */
+  /**
+   * cinder represents a cinder volume attached and mounted on kubelets host machine.
+   *
+   * Deprecated: Cinder is deprecated. All operations for the in-tree cinder type are redirected to the cinder.csi.openstack.org CSI driver. More info: https://examples.k8s.io/mysql-cinder-pd/README.md
+   */
   cinder?: CinderVolumeSource
-  /** cephFS represents a Ceph FS mount on the host that shares a pod's lifetime. Deprecated: CephFS is deprecated and the in-tree cephfs type is no longer supported. */
+  /**
+   * cephfs represents a Ceph FS mount on the host that shares a pod's lifetime.
+   *
+   * Deprecated: CephFS is deprecated and the in-tree cephfs type is no longer supported.
+   */
   cephfs?: CephFSVolumeSource
-  /** flocker represents a Flocker volume attached to a kubelet's host machine. This depends on the Flocker control service being running. Deprecated: Flocker is deprecated and the in-tree flocker type is no longer supported. */
+  /**
+   * flocker represents a Flocker volume attached to a kubelet's host machine. This depends on the Flocker control service being running.
+   *
+   * Deprecated: Flocker is deprecated and the in-tree flocker type is no longer supported.
+   */
   flocker?: FlockerVolumeSource
   /** downwardAPI represents downward API about the pod that should populate this volume */
   downwardAPI?: DownwardAPIVolumeSource
   /** fc represents a Fibre Channel resource that is attached to a kubelet's host machine and then exposed to the pod. */
   fc?: FCVolumeSource
-  /** azureFile represents an Azure File Service mount on the host and bind mount to the pod. Deprecated: AzureFile is deprecated. All operations for the in-tree azureFile type are redirected to the file.csi.azure.com CSI driver. */
+  /**
+   * azureFile represents an Azure File Service mount on the host and bind mount to the pod.
+   *
+   * Deprecated: AzureFile is deprecated. All operations for the in-tree azureFile type are redirected to the file.csi.azure.com CSI driver.
+   */
   azureFile?: AzureFileVolumeSource
   /** configMap represents a configMap that should populate this volume */
   configMap?: ConfigMapVolumeSource
-  /** vsphereVolume represents a vSphere volume attached and mounted on kubelets host machine. Deprecated: VsphereVolume is deprecated. All operations for the in-tree vsphereVolume type are redirected to the csi.vsphere.vmware.com CSI driver. */
+  /**
+   * vsphereVolume represents a vSphere volume attached and mounted on kubelets host machine.
+   *
+   * Deprecated: VsphereVolume is deprecated. All operations for the in-tree vsphereVolume type are redirected to the csi.vsphere.vmware.com CSI driver.
+   */
   vsphereVolume?: VsphereVirtualDiskVolumeSource
-  /** quobyte represents a Quobyte mount on the host that shares a pod's lifetime. Deprecated: Quobyte is deprecated and the in-tree quobyte type is no longer supported. */
+  /**
+   * quobyte represents a Quobyte mount on the host that shares a pod's lifetime.
+   *
+   * Deprecated: Quobyte is deprecated and the in-tree quobyte type is no longer supported.
+   */
   quobyte?: QuobyteVolumeSource
-  /** azureDisk represents an Azure Data Disk mount on the host and bind mount to the pod. Deprecated: AzureDisk is deprecated. All operations for the in-tree azureDisk type are redirected to the disk.csi.azure.com CSI driver. */
+  /**
+   * azureDisk represents an Azure Data Disk mount on the host and bind mount to the pod.
+   *
+   * Deprecated: AzureDisk is deprecated. All operations for the in-tree azureDisk type are redirected to the disk.csi.azure.com CSI driver.
+   */
   azureDisk?: AzureDiskVolumeSource
-  /** photonPersistentDisk represents a PhotonController persistent disk attached and mounted on kubelets host machine. Deprecated: PhotonPersistentDisk is deprecated and the in-tree photonPersistentDisk type is no longer supported. */
+  /**
+   * photonPersistentDisk represents a PhotonController persistent disk attached and mounted on kubelets host machine.
+   *
+   * Deprecated: PhotonPersistentDisk is deprecated and the in-tree photonPersistentDisk type is no longer supported.
+   */
   photonPersistentDisk?: PhotonPersistentDiskVolumeSource
   /** projected items for all in one resources secrets, configmaps, and downward API */
   projected?: ProjectedVolumeSource
-  /** portworxVolume represents a portworx volume attached and mounted on kubelets host machine. Deprecated: PortworxVolume is deprecated. All operations for the in-tree portworxVolume type are redirected to the pxd.portworx.com CSI driver. */
+  /**
+   * portworxVolume represents a portworx volume attached and mounted on kubelets host machine.
+   *
+   * Deprecated: PortworxVolume is deprecated. All operations for the in-tree portworxVolume type are redirected to the pxd.portworx.com CSI driver.
+   */
   portworxVolume?: PortworxVolumeSource
-  /** scaleIO represents a ScaleIO persistent volume attached and mounted on Kubernetes nodes. Deprecated: ScaleIO is deprecated and the in-tree scaleIO type is no longer supported. */
+  /**
+   * scaleIO represents a ScaleIO persistent volume attached and mounted on Kubernetes nodes.
+   *
+   * Deprecated: ScaleIO is deprecated and the in-tree scaleIO type is no longer supported.
+   */
   scaleIO?: ScaleIOVolumeSource
-  /** storageOS represents a StorageOS volume attached and mounted on Kubernetes nodes. Deprecated: StorageOS is deprecated and the in-tree storageos type is no longer supported. */
+  /**
+   * storageos represents a StorageOS volume attached and mounted on Kubernetes nodes.
+   *
+   * Deprecated: StorageOS is deprecated and the in-tree storageos type is no longer supported.
+   */
   storageos?: StorageOSVolumeSource
   /** csi (Container Storage Interface) represents ephemeral storage that is handled by certain external CSI drivers. */
   csi?: CSIVolumeSource
@@ -6043,15 +6380,23 @@ export type VolumeDevice = {
   devicePath: string
 }
 
-/** VolumeHealthCondition represents an adverse health condition reported for a volume. */
+/** VolumeHealthCondition represents a health condition reported for a volume. Both pod and PVC reuse this type to report volume health in their status fields. */
 export type VolumeHealthCondition = {
   /**
-   * status is the machine-parseable health category. Possible values: - "Inaccessible": the volume cannot be accessed. - "DataLoss": data loss has been detected on the volume. - "Degraded": the volume is functioning with reduced capability.
+   * status is the machine-parseable health category. Possible values are: - "Unknown": the driver reported an unknown health status, or a status Kubernetes does not recognize. The volume must not be considered healthy. - "Inaccessible": the volume cannot be accessed. - "DataLoss": data loss has been detected on the volume. - "Degraded": the volume is functioning with reduced capability. - "Healthy": the volume is healthy.
+   *
+   * This field allows additional enum values to be added to VolumeHealthStatusType via CSI spec change. A future version of a CSI driver may emit health conditions that Kubernetes components are not aware of.
+   *
+   * A writer which does not know how to handle incoming new VolumeHealthStatusType may classify the status as unknown.
+   *
+   * A reader which does not know how to handle new VolumeHealthStatusType MUST only use it for health reporting purposes.
    *
    * Possible enum values:
    *  - `"DataLoss"` indicates data loss has been detected on the volume.
    *  - `"Degraded"` indicates the volume is functioning but with reduced capability.
+   *  - `"Healthy"` indicates the volume is healthy and there are no issues with it.
    *  - `"Inaccessible"` indicates the volume cannot be accessed.
+   *  - `"Unknown"` indicates that the driver reported an unknown health status, or a status Kubernetes does not recognize. The volume must not be considered healthy.
    */
   status: string
   /** reason is a brief CamelCase machine-parseable reason. Together with status it forms the unique identity of a condition entry. Maximum permitted length of a reason is 256 bytes. */
@@ -6060,22 +6405,22 @@ export type VolumeHealthCondition = {
   message?: string
 }
 
-/** VolumeHealthStatus contains health information for a volume reported by the CSI controller plugin. */
+/** VolumeHealthStatus contains health information for a volume reported by a CSI controller or node plugin. */
 export type VolumeHealthStatus = {
-  /** conditions is the set of adverse conditions reported by the CSI controller plugin. An empty list means no adverse condition. At most 16 conditions may be reported. */
+  /** healthConditions is the set of health conditions reported by a CSI plugin. At most 16 conditions may be reported. An empty list means the CSI driver either does not support volume health or has not reported it yet. If the driver supports volume health and the volume is healthy, a Healthy condition is reported. */
   healthConditions?: VolumeHealthCondition[]
-  /** lastTransitionTime is when the current set of conditions first appeared. */
+  /** lastTransitionTime is when the current set of (status, reason) pairs first appeared. lastTransitionTime remains unchanged when only message associated with healthConditions change. */
   lastTransitionTime?: string | null
 }
 
 /** VolumeMount describes a mounting of a Volume within a container. */
 export type VolumeMount = {
-  /** This must match the Name of a Volume. */
+  /** name must match the Name of a Volume. */
   name: string
-  /** Mounted read-only if true, read-write otherwise (false or unspecified). Defaults to false. */
+  /** readOnly mounted read-only if true, read-write otherwise (false or unspecified). Defaults to false. */
   readOnly?: boolean
   /**
-   * RecursiveReadOnly specifies whether read-only mounts should be handled recursively.
+   * recursiveReadOnly specifies whether read-only mounts should be handled recursively.
    *
    * If ReadOnly is false, this field has no meaning and must be unspecified.
    *
@@ -6086,9 +6431,9 @@ export type VolumeMount = {
    * If this field is not specified, it is treated as an equivalent of Disabled.
    */
   recursiveReadOnly?: string
-  /** Path within the container at which the volume should be mounted. */
+  /** mountPath is the path within the container at which the volume should be mounted. */
   mountPath: string
-  /** Path within the volume from which the container's volume should be mounted. Defaults to "" (volume's root). */
+  /** subPath is the path within the volume from which the container's volume should be mounted. Defaults to "" (volume's root). */
   subPath?: string
   /**
    * mountPropagation determines how mounts are propagated from the host to container and the other way around. When not set, MountPropagationNone is used. This field is beta in 1.10. When RecursiveReadOnly is set to IfPossible or to Enabled, MountPropagation must be None or unspecified (which defaults to None).
@@ -6099,7 +6444,7 @@ export type VolumeMount = {
    *  - `"None"` means that the volume in a container will not receive new mounts from the host or other containers, and filesystems mounted inside the container won't be propagated to the host or other containers. Note that this mode corresponds to "private" in Linux terminology.
    */
   mountPropagation?: string
-  /** Expanded path within the volume from which the container's volume should be mounted. Behaves similarly to SubPath but environment variable references $(VAR_NAME) are expanded using the container's environment. Defaults to "" (volume's root). SubPathExpr and SubPath are mutually exclusive. */
+  /** subPathExpr is the expanded path within the volume from which the container's volume should be mounted. Behaves similarly to SubPath but environment variable references $(VAR_NAME) are expanded using the container's environment. Defaults to "" (volume's root). SubPathExpr and SubPath are mutually exclusive. */
   subPathExpr?: string
   /** bindMountOptions is the list of additional bind mount options to apply when mounting this volume into the container. Allowed values are noexec, nodev, and nosuid. These are Linux mount options and have no effect on Windows nodes. This field is not supported with image volumes. This is an alpha field and requires enabling the VolumeBindMountOptions feature gate. */
   bindMountOptions?: string[]
@@ -6107,13 +6452,13 @@ export type VolumeMount = {
 
 /** VolumeMountStatus shows status of volume mounts. */
 export type VolumeMountStatus = {
-  /** Name corresponds to the name of the original VolumeMount. */
+  /** name corresponds to the name of the original VolumeMount. */
   name: string
-  /** MountPath corresponds to the original VolumeMount. */
+  /** mountPath corresponds to the original VolumeMount. */
   mountPath: string
-  /** ReadOnly corresponds to the original VolumeMount. */
+  /** readOnly corresponds to the original VolumeMount. */
   readOnly?: boolean
-  /** RecursiveReadOnly must be set to Disabled, Enabled, or unspecified (for non-readonly mounts). An IfPossible value in the original VolumeMount must be translated to Disabled or Enabled, depending on the mount result. */
+  /** recursiveReadOnly must be set to Disabled, Enabled, or unspecified (for non-readonly mounts). An IfPossible value in the original VolumeMount must be translated to Disabled or Enabled, depending on the mount result. */
   recursiveReadOnly?: string
   /** volumeStatus represents volume-type-specific status about the mounted volume. */
   volumeStatus?: VolumeStatus
@@ -6136,7 +6481,7 @@ export type VolumeProjection = {
   /** serviceAccountToken is information about the serviceAccountToken data to project */
   serviceAccountToken?: ServiceAccountTokenProjection
   /**
-   * ClusterTrustBundle allows a pod to access the `.spec.trustBundle` field of ClusterTrustBundle objects in an auto-updating file.
+   * clusterTrustBundle allows a pod to access the `.spec.trustBundle` field of ClusterTrustBundle objects in an auto-updating file.
    *
    * Alpha, gated by the ClusterTrustBundleProjection feature gate.
    *
@@ -6146,7 +6491,7 @@ export type VolumeProjection = {
    */
   clusterTrustBundle?: ClusterTrustBundleProjection
   /**
-   * Projects an auto-rotating credential bundle (private key and certificate chain) that the pod can use either as a TLS client or server.
+   * podCertificate projects an auto-rotating credential bundle (private key and certificate chain) that the pod can use either as a TLS client or server.
    *
    * Kubelet generates a private key and uses it to send a PodCertificateRequest to the named signer.  Once the signer approves the request and issues a certificate chain, Kubelet writes the key and certificate chain to the pod filesystem.  The pod does not start until certificates have been issued for each podCertificate projected volume source in its spec.
    *
@@ -6165,9 +6510,9 @@ export type VolumeProjection = {
 
 /** VolumeResourceRequirements describes the storage resource requirements for a volume. */
 export type VolumeResourceRequirements = {
-  /** Limits describes the maximum amount of compute resources allowed. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
+  /** limits describes the maximum amount of compute resources allowed. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
   limits?: Record<string, string>
-  /** Requests describes the minimum amount of compute resources required. If Requests is omitted for a container, it defaults to Limits if that is explicitly specified, otherwise to an implementation-defined value. Requests cannot exceed Limits. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
+  /** requests describes the minimum amount of compute resources required. If Requests is omitted for a container, it defaults to Limits if that is explicitly specified, otherwise to an implementation-defined value. Requests cannot exceed Limits. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ */
   requests?: Record<string, string>
 }
 
@@ -6193,19 +6538,19 @@ export type VsphereVirtualDiskVolumeSource = {
 export type WeightedPodAffinityTerm = {
   /** weight associated with matching the corresponding podAffinityTerm, in the range 1-100. */
   weight: number
-  /** Required. A pod affinity term, associated with the corresponding weight. */
+  /** podAffinityTerm is a pod affinity term, associated with the corresponding weight. required. */
   podAffinityTerm: PodAffinityTerm
 }
 
 /** WindowsSecurityContextOptions contain Windows-specific options and credentials. */
 export type WindowsSecurityContextOptions = {
-  /** GMSACredentialSpecName is the name of the GMSA credential spec to use. */
+  /** gmsaCredentialSpecName is the name of the GMSA credential spec to use. */
   gmsaCredentialSpecName?: string
-  /** GMSACredentialSpec is where the GMSA admission webhook (https://github.com/kubernetes-sigs/windows-gmsa) inlines the contents of the GMSA credential spec named by the GMSACredentialSpecName field. */
+  /** gmsaCredentialSpec is where the GMSA admission webhook (https://github.com/kubernetes-sigs/windows-gmsa) inlines the contents of the GMSA credential spec named by the GMSACredentialSpecName field. */
   gmsaCredentialSpec?: string
-  /** The UserName in Windows to run the entrypoint of the container process. Defaults to the user specified in image metadata if unspecified. May also be set in PodSecurityContext. If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. */
+  /** runAsUserName is the UserName in Windows to run the entrypoint of the container process. Defaults to the user specified in image metadata if unspecified. May also be set in PodSecurityContext. If set in both SecurityContext and PodSecurityContext, the value specified in SecurityContext takes precedence. */
   runAsUserName?: string
-  /** HostProcess determines if a container should be run as a 'Host Process' container. All of a Pod's containers must have the same effective HostProcess value (it is not allowed to have a mix of HostProcess containers and non-HostProcess containers). In addition, if HostProcess is true then HostNetwork must also be set to true. */
+  /** hostProcess determines if a container should be run as a 'Host Process' container. All of a Pod's containers must have the same effective HostProcess value (it is not allowed to have a mix of HostProcess containers and non-HostProcess containers). In addition, if HostProcess is true then HostNetwork must also be set to true. */
   hostProcess?: boolean
 }
 
@@ -6361,7 +6706,7 @@ export type EventsV1EventSeries = {
 /** ExemptPriorityLevelConfiguration describes the configurable aspects of the handling of exempt requests. In the mandatory exempt configuration object the values in the fields here can be modified by authorized users, unlike the rest of the `spec`. */
 export type ExemptPriorityLevelConfiguration = {
   /**
-   * `nominalConcurrencyShares` (NCS) contributes to the computation of the NominalConcurrencyLimit (NominalCL) of this level. This is the number of execution seats nominally reserved for this priority level. This DOES NOT limit the dispatching from this priority level but affects the other priority levels through the borrowing mechanism. The server's concurrency limit (ServerCL) is divided among all the priority levels in proportion to their NCS values:
+   * nominalConcurrencyShares (NCS) contributes to the computation of the NominalConcurrencyLimit (NominalCL) of this level. This is the number of execution seats nominally reserved for this priority level. This DOES NOT limit the dispatching from this priority level but affects the other priority levels through the borrowing mechanism. The server's concurrency limit (ServerCL) is divided among all the priority levels in proportion to their NCS values:
    *
    * NominalCL(i)  = ceil( ServerCL * NCS(i) / sum_ncs ) sum_ncs = sum[priority level k] NCS(k)
    *
@@ -6369,7 +6714,7 @@ export type ExemptPriorityLevelConfiguration = {
    */
   nominalConcurrencyShares?: number
   /**
-   * `lendablePercent` prescribes the fraction of the level's NominalCL that can be borrowed by other priority levels.  This value of this field must be between 0 and 100, inclusive, and it defaults to 0. The number of seats that other levels can borrow from this level, known as this level's LendableConcurrencyLimit (LendableCL), is defined as follows.
+   * lendablePercent prescribes the fraction of the level's NominalCL that can be borrowed by other priority levels.  This value of this field must be between 0 and 100, inclusive, and it defaults to 0. The number of seats that other levels can borrow from this level, known as this level's LendableConcurrencyLimit (LendableCL), is defined as follows.
    *
    * LendableCL(i) = round( NominalCL(i) * lendablePercent(i)/100.0 )
    */
@@ -6378,7 +6723,7 @@ export type ExemptPriorityLevelConfiguration = {
 
 /** FlowDistinguisherMethod specifies the method of a flow distinguisher. */
 export type FlowDistinguisherMethod = {
-  /** `type` is the type of flow distinguisher method The supported types are "ByUser" and "ByNamespace". Required. */
+  /** type is the type of flow distinguisher method The supported types are "ByUser" and "ByNamespace". Required. */
   type: string
 }
 
@@ -6388,37 +6733,37 @@ export type FlowSchema = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** `metadata` is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** `spec` is the specification of the desired behavior of a FlowSchema. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec is the specification of the desired behavior of a FlowSchema. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec: FlowSchemaSpec
-  /** `status` is the current status of a FlowSchema. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the current status of a FlowSchema. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: FlowSchemaStatus
 }
 
 /** FlowSchemaCondition describes conditions for a FlowSchema. */
 export type FlowSchemaCondition = {
-  /** `type` is the type of the condition. Required. */
+  /** type is the type of the condition. Required. */
   type: string
-  /** `status` is the status of the condition. Should be specified and set to one of True, False, Unknown. */
+  /** status is the status of the condition. Should be specified and set to one of True, False, Unknown. */
   status?: string
-  /** `lastTransitionTime` is the last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** `reason` is a unique, one-word, CamelCase reason for the condition's last transition. */
+  /** reason is a unique, one-word, CamelCase reason for the condition's last transition. */
   reason?: string
-  /** `message` is a human-readable message indicating details about last transition. */
+  /** message is a human-readable message indicating details about last transition. */
   message?: string
 }
 
 /** FlowSchemaSpec describes how the FlowSchema's specification looks like. */
 export type FlowSchemaSpec = {
-  /** `priorityLevelConfiguration` should reference a PriorityLevelConfiguration in the cluster. If the reference cannot be resolved, the FlowSchema will be ignored and marked as invalid in its status. Required. */
+  /** priorityLevelConfiguration should reference a PriorityLevelConfiguration in the cluster. If the reference cannot be resolved, the FlowSchema will be ignored and marked as invalid in its status. Required. */
   priorityLevelConfiguration: PriorityLevelConfigurationReference
-  /** `matchingPrecedence` is used to choose among the FlowSchemas that match a given request. The chosen FlowSchema is among those with the numerically lowest (which we take to be logically highest) MatchingPrecedence.  Each MatchingPrecedence value must be ranged in [1,10000]. Note that if the precedence is not specified, it will be set to 1000 as default. */
+  /** matchingPrecedence is used to choose among the FlowSchemas that match a given request. The chosen FlowSchema is among those with the numerically lowest (which we take to be logically highest) MatchingPrecedence.  Each MatchingPrecedence value must be ranged in [1,10000]. Note that if the precedence is not specified, it will be set to 1000 as default. */
   matchingPrecedence?: number
-  /** `distinguisherMethod` defines how to compute the flow distinguisher for requests that match this schema. `nil` specifies that the distinguisher is disabled and thus will always be the empty string. */
+  /** distinguisherMethod defines how to compute the flow distinguisher for requests that match this schema. `nil` specifies that the distinguisher is disabled and thus will always be the empty string. */
   distinguisherMethod?: FlowDistinguisherMethod
-  /** `rules` describes which requests will match this flow schema. This FlowSchema matches a request if and only if at least one member of rules matches the request. if it is an empty slice, there will be no requests matching the FlowSchema. */
+  /** rules describes which requests will match this flow schema. This FlowSchema matches a request if and only if at least one member of rules matches the request. if it is an empty slice, there will be no requests matching the FlowSchema. */
   rules?: PolicyRulesWithSubjects[]
 }
 
@@ -6436,9 +6781,9 @@ export type GroupSubject = {
 
 /** LimitResponse defines how to handle requests that can not be executed right now. */
 export type LimitResponse = {
-  /** `type` is "Queue" or "Reject". "Queue" means that requests that can not be executed upon arrival are held in a queue until they can be executed or a queuing limit is reached. "Reject" means that requests that can not be executed upon arrival are rejected. Required. */
+  /** type is "Queue" or "Reject". "Queue" means that requests that can not be executed upon arrival are held in a queue until they can be executed or a queuing limit is reached. "Reject" means that requests that can not be executed upon arrival are rejected. Required. */
   type: string
-  /** `queuing` holds the configuration parameters for queuing. This field may be non-empty only if `type` is `"Queue"`. */
+  /** queuing holds the configuration parameters for queuing. This field may be non-empty only if `type` is `"Queue"`. */
   queuing?: QueuingConfiguration
 }
 
@@ -6449,7 +6794,7 @@ export type LimitResponse = {
  */
 export type LimitedPriorityLevelConfiguration = {
   /**
-   * `nominalConcurrencyShares` (NCS) contributes to the computation of the NominalConcurrencyLimit (NominalCL) of this level. This is the number of execution seats available at this priority level. This is used both for requests dispatched from this priority level as well as requests dispatched from other priority levels borrowing seats from this level. The server's concurrency limit (ServerCL) is divided among the Limited priority levels in proportion to their NCS values:
+   * nominalConcurrencyShares (NCS) contributes to the computation of the NominalConcurrencyLimit (NominalCL) of this level. This is the number of execution seats available at this priority level. This is used both for requests dispatched from this priority level as well as requests dispatched from other priority levels borrowing seats from this level. The server's concurrency limit (ServerCL) is divided among the Limited priority levels in proportion to their NCS values:
    *
    * NominalCL(i)  = ceil( ServerCL * NCS(i) / sum_ncs ) sum_ncs = sum[priority level k] NCS(k)
    *
@@ -6460,16 +6805,16 @@ export type LimitedPriorityLevelConfiguration = {
    * Setting this field to zero supports the construction of a "jail" for this priority level that is used to hold some request(s)
    */
   nominalConcurrencyShares?: number | null
-  /** `limitResponse` indicates what to do with requests that can not be executed right now */
+  /** limitResponse indicates what to do with requests that can not be executed right now */
   limitResponse: LimitResponse
   /**
-   * `lendablePercent` prescribes the fraction of the level's NominalCL that can be borrowed by other priority levels. The value of this field must be between 0 and 100, inclusive, and it defaults to 0. The number of seats that other levels can borrow from this level, known as this level's LendableConcurrencyLimit (LendableCL), is defined as follows.
+   * lendablePercent prescribes the fraction of the level's NominalCL that can be borrowed by other priority levels. The value of this field must be between 0 and 100, inclusive, and it defaults to 0. The number of seats that other levels can borrow from this level, known as this level's LendableConcurrencyLimit (LendableCL), is defined as follows.
    *
    * LendableCL(i) = round( NominalCL(i) * lendablePercent(i)/100.0 )
    */
   lendablePercent?: number
   /**
-   * `borrowingLimitPercent`, if present, configures a limit on how many seats this priority level can borrow from other priority levels. The limit is known as this level's BorrowingConcurrencyLimit (BorrowingCL) and is a limit on the total number of seats that this level may borrow at any one time. This field holds the ratio of that limit to the level's nominal concurrency limit. When this field is non-nil, it must hold a non-negative integer and the limit is calculated as follows.
+   * borrowingLimitPercent configures a limit on how many seats this priority level can borrow from other priority levels, if present. The limit is known as this level's BorrowingConcurrencyLimit (BorrowingCL) and is a limit on the total number of seats that this level may borrow at any one time. This field holds the ratio of that limit to the level's nominal concurrency limit. When this field is non-nil, it must hold a non-negative integer and the limit is calculated as follows.
    *
    * BorrowingCL(i) = round( NominalCL(i) * borrowingLimitPercent(i)/100.0 )
    *
@@ -6480,10 +6825,10 @@ export type LimitedPriorityLevelConfiguration = {
 
 /** NonResourcePolicyRule is a predicate that matches non-resource requests according to their verb and the target non-resource URL. A NonResourcePolicyRule matches a request if and only if both (a) at least one member of verbs matches the request and (b) at least one member of nonResourceURLs matches the request. */
 export type NonResourcePolicyRule = {
-  /** `verbs` is a list of matching verbs and may not be empty. "*" matches all verbs. If it is present, it must be the only entry. Required. */
+  /** verbs is a list of matching verbs and may not be empty. "*" matches all verbs. If it is present, it must be the only entry. Required. */
   verbs: string[]
   /**
-   * `nonResourceURLs` is a set of url prefixes that a user should have access to and may not be empty. For example:
+   * nonResourceURLs is a set of url prefixes that a user should have access to and may not be empty. For example:
    *   - "/healthz" is legal
    *   - "/hea*" is illegal
    *   - "/hea" is legal but matches nothing
@@ -6498,9 +6843,9 @@ export type NonResourcePolicyRule = {
 export type PolicyRulesWithSubjects = {
   /** subjects is the list of normal user, serviceaccount, or group that this rule cares about. There must be at least one member in this slice. A slice that includes both the system:authenticated and system:unauthenticated user groups matches every request. Required. */
   subjects: FlowcontrolV1Subject[]
-  /** `resourceRules` is a slice of ResourcePolicyRules that identify matching requests according to their verb and the target resource. At least one of `resourceRules` and `nonResourceRules` has to be non-empty. */
+  /** resourceRules is a slice of ResourcePolicyRules that identify matching requests according to their verb and the target resource. At least one of `resourceRules` and `nonResourceRules` has to be non-empty. */
   resourceRules?: ResourcePolicyRule[]
-  /** `nonResourceRules` is a list of NonResourcePolicyRules that identify matching requests according to their verb and the target non-resource URL. */
+  /** nonResourceRules is a list of NonResourcePolicyRules that identify matching requests according to their verb and the target non-resource URL. */
   nonResourceRules?: NonResourcePolicyRule[]
 }
 
@@ -6510,41 +6855,41 @@ export type PriorityLevelConfiguration = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** `metadata` is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** `spec` is the specification of the desired behavior of a "request-priority". More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** spec is the specification of the desired behavior of a "request-priority". More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   spec: PriorityLevelConfigurationSpec
-  /** `status` is the current status of a "request-priority". More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
+  /** status is the current status of a "request-priority". More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status */
   status?: PriorityLevelConfigurationStatus
 }
 
 /** PriorityLevelConfigurationCondition defines the condition of priority level. */
 export type PriorityLevelConfigurationCondition = {
-  /** `type` is the type of the condition. Required. */
+  /** type is the type of the condition. Required. */
   type: string
-  /** `status` is the status of the condition. Should be specified and set to one of True, False, Unknown. */
+  /** status is the status of the condition. Should be specified and set to one of True, False, Unknown. */
   status?: string
-  /** `lastTransitionTime` is the last time the condition transitioned from one status to another. */
+  /** lastTransitionTime is the last time the condition transitioned from one status to another. */
   lastTransitionTime?: string | null
-  /** `reason` is a unique, one-word, CamelCase reason for the condition's last transition. */
+  /** reason is a unique, one-word, CamelCase reason for the condition's last transition. */
   reason?: string
-  /** `message` is a human-readable message indicating details about last transition. */
+  /** message is a human-readable message indicating details about last transition. */
   message?: string
 }
 
 /** PriorityLevelConfigurationReference contains information that points to the "request-priority" being used. */
 export type PriorityLevelConfigurationReference = {
-  /** `name` is the name of the priority level configuration being referenced Required. */
+  /** name is the name of the priority level configuration being referenced Required. */
   name: string
 }
 
 /** PriorityLevelConfigurationSpec specifies the configuration of a priority level. */
 export type PriorityLevelConfigurationSpec = {
-  /** `type` indicates whether this priority level is subject to limitation on request execution.  A value of `"Exempt"` means that requests of this priority level are not subject to a limit (and thus are never queued) and do not detract from the capacity made available to other priority levels.  A value of `"Limited"` means that (a) requests of this priority level _are_ subject to limits and (b) some of the server's limited capacity is made available exclusively to this priority level. Required. */
+  /** type indicates whether this priority level is subject to limitation on request execution.  A value of `"Exempt"` means that requests of this priority level are not subject to a limit (and thus are never queued) and do not detract from the capacity made available to other priority levels.  A value of `"Limited"` means that (a) requests of this priority level _are_ subject to limits and (b) some of the server's limited capacity is made available exclusively to this priority level. Required. */
   type: string
-  /** `limited` specifies how requests are handled for a Limited priority level. This field must be non-empty if and only if `type` is `"Limited"`. */
+  /** limited specifies how requests are handled for a Limited priority level. This field must be non-empty if and only if type is `"Limited"`. */
   limited?: LimitedPriorityLevelConfiguration
-  /** `exempt` specifies how requests are handled for an exempt priority level. This field MUST be empty if `type` is `"Limited"`. This field MAY be non-empty if `type` is `"Exempt"`. If empty and `type` is `"Exempt"` then the default values for `ExemptPriorityLevelConfiguration` apply. */
+  /** exempt specifies how requests are handled for an exempt priority level. This field MUST be empty if `type` is `"Limited"`. This field MAY be non-empty if `type` is `"Exempt"`. If empty and `type` is `"Exempt"` then the default values for `ExemptPriorityLevelConfiguration` apply. */
   exempt?: ExemptPriorityLevelConfiguration
 }
 
@@ -6556,51 +6901,51 @@ export type PriorityLevelConfigurationStatus = {
 
 /** QueuingConfiguration holds the configuration parameters for queuing */
 export type QueuingConfiguration = {
-  /** `queues` is the number of queues for this priority level. The queues exist independently at each apiserver. The value must be positive.  Setting it to 1 effectively precludes shufflesharding and thus makes the distinguisher method of associated flow schemas irrelevant.  This field has a default value of 64. */
+  /** queues is the number of queues for this priority level. The queues exist independently at each apiserver. The value must be positive.  Setting it to 1 effectively precludes shufflesharding and thus makes the distinguisher method of associated flow schemas irrelevant.  This field has a default value of 64. */
   queues?: number
-  /** `handSize` is a small positive number that configures the shuffle sharding of requests into queues.  When enqueuing a request at this priority level the request's flow identifier (a string pair) is hashed and the hash value is used to shuffle the list of queues and deal a hand of the size specified here.  The request is put into one of the shortest queues in that hand. `handSize` must be no larger than `queues`, and should be significantly smaller (so that a few heavy flows do not saturate most of the queues).  See the user-facing documentation for more extensive guidance on setting this field.  This field has a default value of 8. */
+  /** handSize is a small positive number that configures the shuffle sharding of requests into queues.  When enqueuing a request at this priority level the request's flow identifier (a string pair) is hashed and the hash value is used to shuffle the list of queues and deal a hand of the size specified here.  The request is put into one of the shortest queues in that hand. `handSize` must be no larger than `queues`, and should be significantly smaller (so that a few heavy flows do not saturate most of the queues).  See the user-facing documentation for more extensive guidance on setting this field.  This field has a default value of 8. */
   handSize?: number
-  /** `queueLengthLimit` is the maximum number of requests allowed to be waiting in a given queue of this priority level at a time; excess requests are rejected.  This value must be positive.  If not specified, it will be defaulted to 50. */
+  /** queueLengthLimit is the maximum number of requests allowed to be waiting in a given queue of this priority level at a time; excess requests are rejected.  This value must be positive.  If not specified, it will be defaulted to 50. */
   queueLengthLimit?: number
 }
 
 /** ResourcePolicyRule is a predicate that matches some resource requests, testing the request's verb and the target resource. A ResourcePolicyRule matches a resource request if and only if: (a) at least one member of verbs matches the request, (b) at least one member of apiGroups matches the request, (c) at least one member of resources matches the request, and (d) either (d1) the request does not specify a namespace (i.e., `Namespace==""`) and clusterScope is true or (d2) the request specifies a namespace and least one member of namespaces matches the request's namespace. */
 export type ResourcePolicyRule = {
-  /** `verbs` is a list of matching verbs and may not be empty. "*" matches all verbs and, if present, must be the only entry. Required. */
+  /** verbs is a list of matching verbs and may not be empty. "*" matches all verbs and, if present, must be the only entry. Required. */
   verbs: string[]
-  /** `apiGroups` is a list of matching API groups and may not be empty. "*" matches all API groups and, if present, must be the only entry. Required. */
+  /** apiGroups is a list of matching API groups and may not be empty. "*" matches all API groups and, if present, must be the only entry. Required. */
   apiGroups: string[]
-  /** `resources` is a list of matching resources (i.e., lowercase and plural) with, if desired, subresource.  For example, [ "services", "nodes/status" ].  This list may not be empty. "*" matches all resources and, if present, must be the only entry. Required. */
+  /** resources is a list of matching resources (i.e., lowercase and plural) with, if desired, subresource.  For example, [ "services", "nodes/status" ].  This list may not be empty. "*" matches all resources and, if present, must be the only entry. Required. */
   resources: string[]
-  /** `clusterScope` indicates whether to match requests that do not specify a namespace (which happens either because the resource is not namespaced or the request targets all namespaces). If this field is omitted or false then the `namespaces` field must contain a non-empty list. */
+  /** clusterScope indicates whether to match requests that do not specify a namespace (which happens either because the resource is not namespaced or the request targets all namespaces). If this field is omitted or false then the `namespaces` field must contain a non-empty list. */
   clusterScope?: boolean
-  /** `namespaces` is a list of target namespaces that restricts matches.  A request that specifies a target namespace matches only if either (a) this list contains that target namespace or (b) this list contains "*".  Note that "*" matches any specified namespace but does not match a request that _does not specify_ a namespace (see the `clusterScope` field for that). This list may be empty, but only if `clusterScope` is true. */
+  /** namespaces is a list of target namespaces that restricts matches.  A request that specifies a target namespace matches only if either (a) this list contains that target namespace or (b) this list contains "*".  Note that "*" matches any specified namespace but does not match a request that _does not specify_ a namespace (see the `clusterScope` field for that). This list may be empty, but only if `clusterScope` is true. */
   namespaces?: string[] | null
 }
 
 /** ServiceAccountSubject holds detailed information for service-account-kind subject. */
 export type ServiceAccountSubject = {
-  /** `namespace` is the namespace of matching ServiceAccount objects. Required. */
+  /** namespace is the namespace of matching ServiceAccount objects. Required. */
   namespace: string
-  /** `name` is the name of matching ServiceAccount objects, or "*" to match regardless of name. Required. */
+  /** name is the name of matching ServiceAccount objects, or "*" to match regardless of name. Required. */
   name: string
 }
 
 /** Subject matches the originator of a request, as identified by the request authentication system. There are three ways of matching an originator; by user, group, or service account. */
 export type FlowcontrolV1Subject = {
-  /** `kind` indicates which one of the other fields is non-empty. Required */
+  /** kind indicates which one of the other fields is non-empty. Required */
   kind: string
-  /** `user` matches based on username. */
+  /** user matches based on username. */
   user?: UserSubject
-  /** `group` matches based on user group name. */
+  /** group matches based on user group name. */
   group?: GroupSubject
-  /** `serviceAccount` matches ServiceAccounts. */
+  /** serviceAccount matches ServiceAccounts. */
   serviceAccount?: ServiceAccountSubject
 }
 
 /** UserSubject holds detailed information for user-kind subject. */
 export type UserSubject = {
-  /** `name` is the username that matches, or "*" to match all usernames. Required. */
+  /** name is the username that matches, or "*" to match all usernames. Required. */
   name: string
 }
 
@@ -7166,22 +7511,18 @@ export type AllocatedDeviceStatus = {
 
 /** AllocationResult contains attributes of an allocated resource. */
 export type AllocationResult = {
-  /** Devices is the result of allocating devices. */
+  /** devices is the result of allocating devices. */
   devices?: DeviceAllocationResult
-  /** NodeSelector defines where the allocated resources are available. If unset, they are available everywhere. */
+  /** nodeSelector defines where the allocated resources are available. If unset, they are available everywhere. */
   nodeSelector?: NodeSelector
-  /**
-   * AllocationTimestamp stores the time when the resources were allocated. This field is not guaranteed to be set, in which case that time is unknown.
-   *
-   * This is a beta field and requires enabling the DRADeviceBindingConditions and DRAResourceClaimDeviceStatus feature gate.
-   */
+  /** allocationTimestamp stores the time when the resources were allocated. This field is not guaranteed to be set, in which case that time is unknown. */
   allocationTimestamp?: string
 }
 
 /** CELDeviceSelector contains a CEL expression for selecting a device. */
 export type CELDeviceSelector = {
   /**
-   * Expression is a CEL expression which evaluates a single device. It must evaluate to true when the device under consideration satisfies the desired criteria, and false when it does not. Any other result is an error and causes allocation of devices to abort.
+   * expression is a CEL expression which evaluates a single device. It must evaluate to true when the device under consideration satisfies the desired criteria, and false when it does not. Any other result is an error and causes allocation of devices to abort.
    *
    * The expression's input is an object named "device", which carries the following properties:
    *  - driver (string): the name of the driver which defines this device.
@@ -7228,15 +7569,17 @@ export type CELDeviceSelector = {
 }
 
 /**
- * CapacityRequestPolicy defines how requests consume device capacity.
+ * CapacityRequestPolicy defines how requests consume device capacity and how devices consume counters.
+ *
+ * It is used by DeviceCapacity.RequestPolicy and Counter.ConsumptionPolicy. For counter consumption, capacity means the available counter value, and a request means the device's required counter amount. Both use the same default selection, rounding and range arithmetic, including the DRAFractionalCapacityRange feature gate and the rules described by CapacityRequestPolicyRange.
  *
  * Must not set more than one ValidRequestValues.
  */
 export type CapacityRequestPolicy = {
-  /** Default specifies how much of this capacity is consumed by a request that does not contain an entry for it in DeviceRequest's Capacity. */
+  /** default specifies how much of this capacity is consumed by a request that does not contain an entry for it in DeviceRequest's Capacity. */
   default?: string | null
   /**
-   * ValidValues defines a set of acceptable quantity values in consuming requests.
+   * validValues defines a set of acceptable quantity values in consuming requests.
    *
    * Must not contain more than 10 entries. Must be sorted in ascending order.
    *
@@ -7248,7 +7591,7 @@ export type CapacityRequestPolicy = {
    */
   validValues?: string[]
   /**
-   * ValidRange defines an acceptable quantity value range in consuming requests.
+   * validRange defines an acceptable quantity value range in consuming requests.
    *
    * If this field is set, Default must be defined and it must fall within the defined ValidRange.
    *
@@ -7273,19 +7616,19 @@ export type CapacityRequestPolicy = {
  */
 export type CapacityRequestPolicyRange = {
   /**
-   * Min specifies the minimum capacity allowed for a consumption request.
+   * min specifies the minimum capacity allowed for a consumption request.
    *
    * Min must be greater than or equal to zero, and less than or equal to the capacity value. requestPolicy.default must be more than or equal to the minimum.
    */
   min: string
   /**
-   * Max defines the upper limit for capacity that can be requested.
+   * max defines the upper limit for capacity that can be requested.
    *
    * Max must be less than or equal to the capacity value. Min and requestPolicy.default must be less than or equal to the maximum.
    */
   max?: string
   /**
-   * Step defines the step size between valid capacity amounts within the range.
+   * step defines the step size between valid capacity amounts within the range.
    *
    * Max (if set) and requestPolicy.default must be a multiple of Step. Min + Step must be less than or equal to the capacity value.
    */
@@ -7295,9 +7638,13 @@ export type CapacityRequestPolicyRange = {
 /** CapacityRequirements defines the capacity requirements for a specific device request. */
 export type CapacityRequirements = {
   /**
-   * Requests represent individual device resource requests for distinct resources, all of which must be provided by the device.
+   * requests represent individual device capacity requests for distinct resources. Each requested name must be defined as a device capacity and/or a shared capacity (referenced by a device through consumesCounters).
    *
-   * This value is used as an additional filtering condition against the available capacity on the device. This is semantically equivalent to a CEL selector with `device.capacity[<domain>].<name>.compareTo(quantity(<request quantity>)) >= 0`. For example, device.capacity['test-driver.cdi.k8s.io'].counters.compareTo(quantity('2')) >= 0.
+   * For a per-device capacity, this value is used as an additional filtering condition against the available capacity on the device. This is semantically equivalent to a CEL selector with `device.capacity[<domain>].<name>.compareTo(quantity(<request quantity>)) >= 0`. For example, device.capacity['test-driver.cdi.k8s.io'].counters.compareTo(quantity('2')) >= 0.
+   *
+   * With DRASharedConsumableCapacity enabled, a requested capacity may be provided as a shared capacity instead of a per-device capacity. If it is defined as both, the request must be satisfied by both independently.
+   *
+   * The domain prefix can be omitted, in which case it defaults to the driver of the device under evaluation. For example, "bandwidth: 1Gi" is equivalent to "<driver>/bandwidth: 1Gi" for a device published by driver "<driver>", regardless of which other, differently-domained "bandwidth" capacities that device might also have. To request one of those, the domain must be given explicitly, for example "example.com/bandwidth". Requesting the same driver capacity with and without the driver name as domain, for example "bandwidth: 1Gi" and "<driver>/bandwidth: 2Gi", is ambiguous and causes scheduling to fail with an error. For the sake of consistency there's no exception for such a conflict where the value is the same - that is still an error.
    *
    * When a requestPolicy is defined, the requested amount is adjusted upward to the nearest valid value based on the policy. If the requested amount cannot be adjusted to a valid value—because it exceeds what the requestPolicy allows— the device is considered ineligible for allocation.
    *
@@ -7305,15 +7652,41 @@ export type CapacityRequirements = {
    *   (i.e., the whole device is claimed).
    * - If a requestPolicy is set, the default consumed capacity is determined according to that policy.
    *
-   * If the device allows multiple allocation, the aggregated amount across all requests must not exceed the capacity value. The consumed capacity, which may be adjusted based on the requestPolicy if defined, is recorded in the resource claim’s status.devices[*].consumedCapacity field.
+   * If the device allows multiple allocation, the aggregated amount across all requests must not exceed the capacity value. The consumed capacity, which may be adjusted based on the requestPolicy if defined, is recorded in the resource claim's status.devices[*].consumedCapacity field.
+   *
+   * Requests may have at most 32 entries. The values must not be negative.
    */
   requests?: Record<string, string>
 }
 
-/** Counter describes a quantity associated with a device. */
+/** Counter describes a quantity that is available in a counter set. */
 export type Counter = {
-  /** Value defines how much of a certain device counter is available. */
+  /** value defines how much of a certain device counter is available. */
   value: string
+  /**
+   * consumptionPolicy defines how devices consume this counter. The consumed amount is rounded up according to the policy and must satisfy its limits.
+   *
+   * If unset, devices can consume any amount up to the available counter value. If and only if the required amount is unspecified, then the policy default is used (if set) or the full counter value (if not set).
+   *
+   * Fixed consumption of already allocated devices is resolved using the current policy and counted even if it violates the policy's limits.
+   */
+  consumptionPolicy?: CapacityRequestPolicy
+}
+
+/** CounterRequirement describes how much of a counter a device consumes. */
+export type CounterRequirement = {
+  /**
+   * value defines the statically consumed amount.
+   *
+   * Exactly one of value or valueFrom must be specified.
+   */
+  value: string
+  /**
+   * valueFrom looks up the requested capacity value in a ResourceClaim via the capacity name. That value is then consumed from the counter instead of using a static value defined by the driver.
+   *
+   * Exactly one of value or valueFrom must be specified.
+   */
+  valueFrom?: CounterValueFrom
 }
 
 /**
@@ -7322,34 +7695,56 @@ export type Counter = {
  * The counters are not allocatable by themselves, but can be referenced by devices. When a device is allocated, the portion of counters it uses will no longer be available for use by other devices.
  */
 export type CounterSet = {
-  /** Name defines the name of the counter set. It must be a DNS label. */
+  /** name defines the name of the counter set. It must be a DNS label. */
   name: string
   /**
-   * Counters defines the set of counters for this CounterSet The name of each counter must be unique in that set and must be a DNS label.
+   * counters defines the set of counters for this CounterSet The name of each counter must be unique in that set and must be a DNS label.
    *
    * The maximum number of counters is 32.
    */
   counters: Record<string, Counter>
 }
 
+/**
+ * CounterSetConsumption records one allocation's resolved valueFrom consumption from one counter set. The containing DeviceRequestAllocationResult identifies the allocated device and its pool.
+ *
+ * For example, two allocations sharing a device may consume 2Gi and 3Gi from a "memory" counter. Each result records only its own amount; together they consume 5Gi. Releasing the first allocation leaves 3Gi charged. If the device also consumes one fixed "slots" counter, that charge is accounted for separately from current ResourceSlices. With unchanged slice definitions, the fixed charge remains until the last non-admin allocation is released.
+ */
+export type CounterSetConsumption = {
+  /** counterSet identifies a counter set in the pool named by the containing allocation result. */
+  counterSet: string
+  /** counters records this allocation's resolved quantity for each counter in the set. The map contains at most 32 counters; each quantity must be non-negative. */
+  counters: Record<string, string>
+}
+
+/** CounterValueFrom looks up the requested capacity value in a ResourceClaim via the capacity name. */
+export type CounterValueFrom = {
+  /**
+   * capacityName is the name of a capacity that can be requested in a ResourceClaim. The counter value then defines a capacity that is shared between devices, in contrast to the per-device capacity defined in the device's capacity map. Typically a capacity is either shared or per-device, but it is also valid to use the same capacity name in both places. Requests then need to be satisfied by both.
+   *
+   * If this name has no domain prefix, the driver name from the ResourceSlice is used as the domain when matching against capacity requests.
+   */
+  capacityName: string
+}
+
 /** Device represents one individual hardware instance that can be selected based on its attributes. Besides the name, exactly one field must be set. */
 export type Device = {
-  /** Name is unique identifier among all devices managed by the driver in the pool. It must be a DNS label. */
+  /** name is unique identifier among all devices managed by the driver in the pool. It must be a DNS label. */
   name: string
   /**
-   * Attributes defines the set of attributes for this device. The name of each attribute must be unique in that set.
+   * attributes defines the set of attributes for this device. The name of each attribute must be unique in that set.
    *
    * The maximum number of attributes and capacities combined is 32.
    */
   attributes?: Record<string, DeviceAttribute>
   /**
-   * Capacity defines the set of capacities for this device. The name of each capacity must be unique in that set.
+   * capacity defines the set of capacities for this device. The name of each capacity must be unique in that set.
    *
    * The maximum number of attributes and capacities combined is 32.
    */
   capacity?: Record<string, DeviceCapacity>
   /**
-   * ConsumesCounters defines a list of references to sharedCounters and the set of counters that the device will consume from those counter sets.
+   * consumesCounters defines a list of references to sharedCounters and the set of counters that the device will consume from those counter sets.
    *
    * There can only be a single entry per counterSet.
    *
@@ -7357,13 +7752,13 @@ export type Device = {
    */
   consumesCounters?: DeviceCounterConsumption[]
   /**
-   * NodeName identifies the node where the device is available.
+   * nodeName identifies the node where the device is available.
    *
    * Must only be set if Spec.PerDeviceNodeSelection is set to true. At most one of NodeName, NodeSelector and AllNodes can be set.
    */
   nodeName?: string
   /**
-   * NodeSelector defines the nodes where the device is available.
+   * nodeSelector defines the nodes where the device is available.
    *
    * Must use exactly one term.
    *
@@ -7371,59 +7766,51 @@ export type Device = {
    */
   nodeSelector?: NodeSelector
   /**
-   * AllNodes indicates that all nodes have access to the device.
+   * allNodes indicates that all nodes have access to the device.
    *
    * Must only be set if Spec.PerDeviceNodeSelection is set to true. At most one of NodeName, NodeSelector and AllNodes can be set.
    */
   allNodes?: boolean
   /**
-   * If specified, these are the driver-defined taints.
+   * taints if specified, these are the driver-defined taints.
    *
    * The maximum number of taints is 16. If taints are set for any device in a ResourceSlice, then the maximum number of allowed devices per ResourceSlice is 64 instead of 128.
    *
    * This is a beta field and requires enabling the DRADeviceTaints feature gate.
    */
   taints?: DeviceTaint[]
-  /**
-   * BindsToNode indicates if the usage of an allocation involving this device has to be limited to exactly the node that was chosen when allocating the claim. If set to true, the scheduler will set the ResourceClaim.Status.Allocation.NodeSelector to match the node where the allocation was made.
-   *
-   * This is a beta field and requires enabling the DRADeviceBindingConditions and DRAResourceClaimDeviceStatus feature gates.
-   */
+  /** bindsToNode indicates if the usage of an allocation involving this device has to be limited to exactly the node that was chosen when allocating the claim. If set to true, the scheduler will set the ResourceClaim.Status.Allocation.NodeSelector to match the node where the allocation was made. */
   bindsToNode?: boolean
   /**
-   * BindingConditions defines the conditions for proceeding with binding. All of these conditions must be set in the per-device status conditions with a value of True to proceed with binding the pod to the node while scheduling the pod.
+   * bindingConditions defines the conditions for proceeding with binding. All of these conditions must be set in the per-device status conditions with a value of True to proceed with binding the pod to the node while scheduling the pod.
    *
    * The maximum number of binding conditions is 4.
    *
    * The conditions must be a valid condition type string.
-   *
-   * This is a beta field and requires enabling the DRADeviceBindingConditions and DRAResourceClaimDeviceStatus feature gates.
    */
   bindingConditions?: string[]
   /**
-   * BindingFailureConditions defines the conditions for binding failure. They may be set in the per-device status conditions. If any is set to "True", a binding failure occurred.
+   * bindingFailureConditions defines the conditions for binding failure. They may be set in the per-device status conditions. If any is set to "True", a binding failure occurred.
    *
    * The maximum number of binding failure conditions is 4.
    *
    * The conditions must be a valid condition type string.
-   *
-   * This is a beta field and requires enabling the DRADeviceBindingConditions and DRAResourceClaimDeviceStatus feature gates.
    */
   bindingFailureConditions?: string[]
   /**
-   * AllowMultipleAllocations marks whether the device is allowed to be allocated to multiple DeviceRequests.
+   * allowMultipleAllocations marks whether the device is allowed to be allocated to multiple DeviceRequests.
    *
    * If AllowMultipleAllocations is set to true, the device can be allocated more than once, and all of its capacity is consumable, regardless of whether the requestPolicy is defined or not.
    */
   allowMultipleAllocations?: boolean
-  /** NodeAllocatableResources defines the mapping of node resources that are managed by the DRA driver exposing this device. This includes resources currently reported in v1.Node `status.allocatable` that are not extended resources (see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#extended-resources). Examples include "cpu", "memory", "ephemeral-storage", and hugepages. In addition to standard requests made through the Pod `spec`, these resources can also be requested through claims and allocated by the DRA driver. For example, a CPU DRA driver might allocate exclusive CPUs or auxiliary node memory dependencies of an accelerator device. The keys of this map are the node-allocatable resource names (e.g., "cpu", "memory"). Extended resource names are not permitted as keys. */
+  /** nodeAllocatableResources defines the mapping of node resources that are managed by the DRA driver exposing this device. This includes resources currently reported in v1.Node `status.allocatable` that are not extended resources (see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#extended-resources). Examples include "cpu", "memory", "ephemeral-storage", and hugepages. In addition to standard requests made through the Pod `spec`, these resources can also be requested through claims and allocated by the DRA driver. For example, a CPU DRA driver might allocate exclusive CPUs or auxiliary node memory dependencies of an accelerator device. When the device is allocated for a pod's claim, the scheduler records these resources in the pod's `status.extraNodeAllocatableResources`, as described for mapping and overhead. The keys of this map are the node-allocatable resource names (e.g., "cpu", "memory"). Extended resource names are not permitted as keys. */
   nodeAllocatableResources?: Record<string, NodeAllocatableResource>
 }
 
 /** DeviceAllocationConfiguration gets embedded in an AllocationResult. */
 export type DeviceAllocationConfiguration = {
   /**
-   * Source records whether the configuration comes from a class and thus is not something that a normal user would have been able to set or from a claim.
+   * source records whether the configuration comes from a class and thus is not something that a normal user would have been able to set or from a claim.
    *
    *
    * Possible enum values:
@@ -7432,21 +7819,21 @@ export type DeviceAllocationConfiguration = {
    */
   source: string
   /**
-   * Requests lists the names of requests where the configuration applies. If empty, its applies to all requests.
+   * requests lists the names of requests where the configuration applies. If empty, its applies to all requests.
    *
    * References to subrequests must include the name of the main request and may include the subrequest using the format <main request>[/<subrequest>]. If just the main request is given, the configuration applies to all subrequests.
    */
   requests?: string[]
-  /** Opaque provides driver-specific configuration parameters. */
+  /** opaque provides driver-specific configuration parameters. */
   opaque?: OpaqueDeviceConfiguration
 }
 
 /** DeviceAllocationResult is the result of allocating devices. */
 export type DeviceAllocationResult = {
-  /** Results lists all allocated devices. */
+  /** results lists all allocated devices. */
   results?: DeviceRequestAllocationResult[]
   /**
-   * This field is a combination of all the claim and class configuration parameters. Drivers can distinguish between those based on a flag.
+   * config is a combination of all the claim and class configuration parameters. Drivers can distinguish between those based on a flag.
    *
    * This includes configuration parameters for drivers which have no allocated devices in the result because it is up to the drivers which configuration parameters they support. They can silently ignore unknown configuration parameters.
    */
@@ -7455,32 +7842,36 @@ export type DeviceAllocationResult = {
 
 /** DeviceAttribute must have exactly one field set. */
 export type DeviceAttribute = {
-  /** IntValue is a number. */
+  /** int is a number. */
   int?: number
-  /** BoolValue is a true/false value. */
+  /** bool is a true/false value. */
   bool?: boolean
-  /** StringValue is a string. Must not be longer than 64 characters. */
+  /** string is a string. Must not be longer than 64 characters. */
   string?: string
-  /** VersionValue is a semantic version according to semver.org spec 2.0.0. Must not be longer than 64 characters. */
+  /** version is a semantic version according to semver.org spec 2.0.0. Must not be longer than 64 characters. */
   version?: string
   /**
-   * IntValues is a non-empty list of numbers.
+   * ints is a non-empty list of numbers.
    *
-   * This is an alpha field and requires enabling the DRAListTypeAttributes feature gate.
+   * This is a beta field and requires enabling the DRAListTypeAttributes feature gate (enabled by default).
    */
   ints?: number[]
-  /** BoolValues is a non-empty list of true/false values. */
+  /**
+   * bools is a non-empty list of true/false values.
+   *
+   * This is a beta field and requires enabling the DRAListTypeAttributes feature gate (enabled by default).
+   */
   bools?: boolean[]
   /**
-   * StringValues is a non-empty list of strings. Each string must not be longer than 64 characters.
+   * strings is a non-empty list of strings. Each string must not be longer than 64 characters.
    *
-   * This is an alpha field and requires enabling the DRAListTypeAttributes feature gate.
+   * This is a beta field and requires enabling the DRAListTypeAttributes feature gate (enabled by default).
    */
   strings?: string[]
   /**
-   * VersionValues is a non-empty list of semantic versions according to semver.org spec 2.0.0. Each version string must not be longer than 64 characters.
+   * versions is a non-empty list of semantic versions according to semver.org spec 2.0.0. Each version string must not be longer than 64 characters.
    *
-   * This is an alpha field and requires enabling the DRAListTypeAttributes feature gate.
+   * This is a beta field and requires enabling the DRAListTypeAttributes feature gate (enabled by default).
    */
   versions?: string[]
 }
@@ -7488,13 +7879,13 @@ export type DeviceAttribute = {
 /** DeviceCapacity describes a quantity associated with a device. */
 export type DeviceCapacity = {
   /**
-   * Value defines how much of a certain capacity that device has.
+   * value defines how much of a certain capacity that device has.
    *
    * This field reflects the fixed total capacity and does not change. The consumed amount is tracked separately by scheduler and does not affect this value.
    */
   value: string
   /**
-   * RequestPolicy defines how this DeviceCapacity must be consumed when the device is allowed to be shared by multiple allocations.
+   * requestPolicy defines how this DeviceCapacity must be consumed when the device is allowed to be shared by multiple allocations.
    *
    * The Device must have allowMultipleAllocations set to true in order to set a requestPolicy.
    *
@@ -7505,23 +7896,23 @@ export type DeviceCapacity = {
 
 /** DeviceClaim defines how to request devices with a ResourceClaim. */
 export type DeviceClaim = {
-  /** Requests represent individual requests for distinct devices which must all be satisfied. If empty, nothing needs to be allocated. */
+  /** requests represent individual requests for distinct devices which must all be satisfied. If empty, nothing needs to be allocated. */
   requests?: DeviceRequest[] | null
-  /** These constraints must be satisfied by the set of devices that get allocated for the claim. */
+  /** constraints must be satisfied by the set of devices that get allocated for the claim. */
   constraints?: DeviceConstraint[]
-  /** This field holds configuration for multiple potential drivers which could satisfy requests in this claim. It is ignored while allocating the claim. */
+  /** config holds configuration for multiple potential drivers which could satisfy requests in this claim. It is ignored while allocating the claim. */
   config?: DeviceClaimConfiguration[]
 }
 
 /** DeviceClaimConfiguration is used for configuration parameters in DeviceClaim. */
 export type DeviceClaimConfiguration = {
   /**
-   * Requests lists the names of requests where the configuration applies. If empty, it applies to all requests.
+   * requests lists the names of requests where the configuration applies. If empty, it applies to all requests.
    *
    * References to subrequests must include the name of the main request and may include the subrequest using the format <main request>[/<subrequest>]. If just the main request is given, the configuration applies to all subrequests.
    */
   requests?: string[]
-  /** Opaque provides driver-specific configuration parameters. */
+  /** opaque provides driver-specific configuration parameters. */
   opaque?: OpaqueDeviceConfiguration
 }
 
@@ -7531,10 +7922,10 @@ export type DeviceClass = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object metadata */
+  /** metadata is the standard object's metadata. */
   metadata?: ObjectMeta
   /**
-   * Spec defines what can be allocated and how to configure it.
+   * spec defines what can be allocated and how to configure it.
    *
    * This is mutable. Consumers have to be prepared for classes changing at any time, either because they get updated or replaced. Claim allocations are done once based on whatever was set in classes at the time of allocation.
    *
@@ -7545,34 +7936,40 @@ export type DeviceClass = {
 
 /** DeviceClassConfiguration is used in DeviceClass. */
 export type DeviceClassConfiguration = {
-  /** Opaque provides driver-specific configuration parameters. */
+  /** opaque provides driver-specific configuration parameters. */
   opaque?: OpaqueDeviceConfiguration
 }
 
 /** DeviceClassSpec is used in a [DeviceClass] to define what can be allocated and how to configure it. */
 export type DeviceClassSpec = {
-  /** Each selector must be satisfied by a device which is claimed via this class. */
+  /** selectors is the list of device selectors. Each selector must be satisfied by a device which is claimed via this class. */
   selectors?: DeviceSelector[]
   /**
-   * Config defines configuration parameters that apply to each device that is claimed via this class. Some classses may potentially be satisfied by multiple drivers, so each instance of a vendor configuration applies to exactly one driver.
+   * config defines configuration parameters that apply to each device that is claimed via this class. Some classses may potentially be satisfied by multiple drivers, so each instance of a vendor configuration applies to exactly one driver.
    *
    * They are passed to the driver, but are not considered while allocating the claim.
    */
   config?: DeviceClassConfiguration[]
-  /** ExtendedResourceName is the extended resource name for the devices of this class. The devices of this class can be used to satisfy a pod's extended resource requests. It has the same format as the name of a pod's extended resource. It should be unique among all the device classes in a cluster. If two device classes have the same name, then the class created later is picked to satisfy a pod's extended resource requests. If two classes are created at the same time, then the name of the class lexicographically sorted first is picked. */
+  /** extendedResourceName is the extended resource name for the devices of this class. The devices of this class can be used to satisfy a pod's extended resource requests. It has the same format as the name of a pod's extended resource. It should be unique among all the device classes in a cluster. If two device classes have the same name, then the class created later is picked to satisfy a pod's extended resource requests. If two classes are created at the same time, then the name of the class lexicographically sorted first is picked. */
   extendedResourceName?: string
+  /**
+   * extendedResourceRequest defines how the scheduler populates the device request of each ResourceClaim it synthesizes to satisfy the extended resource of this class.
+   *
+   * This is an alpha field and requires enabling the DRAExtendedResourceCapacity feature gate, which depends on DRAConsumableCapacity.
+   */
+  extendedResourceRequest?: ExtendedResourceRequest
 }
 
 /** DeviceConstraint must have exactly one field set besides Requests. */
 export type DeviceConstraint = {
   /**
-   * Requests is a list of the one or more requests in this claim which must co-satisfy this constraint. If a request is fulfilled by multiple devices, then all of the devices must satisfy the constraint. If this is not specified, this constraint applies to all requests in this claim.
+   * requests is a list of the one or more requests in this claim which must co-satisfy this constraint. If a request is fulfilled by multiple devices, then all of the devices must satisfy the constraint. If this is not specified, this constraint applies to all requests in this claim.
    *
    * References to subrequests must include the name of the main request and may include the subrequest using the format <main request>[/<subrequest>]. If just the main request is given, the constraint applies to all subrequests.
    */
   requests?: string[]
   /**
-   * MatchAttribute requires that all devices in question have this attribute and that its type and value are the same across those devices.
+   * matchAttribute requires that all devices in question have this attribute and that its type and value are the same across those devices.
    *
    * For example, if you specified "dra.example.com/numa" (a hypothetical example!), then only devices in the same NUMA node will be chosen. A device which does not have that attribute will not be chosen. All devices should use a value of the same type for this attribute because that is part of its specification, but if one device doesn't, then it also will not be chosen.
    *
@@ -7582,7 +7979,7 @@ export type DeviceConstraint = {
    */
   matchAttribute?: string
   /**
-   * DistinctAttribute requires that all devices in question have this attribute and that its type and value are unique across those devices.
+   * distinctAttribute requires that all devices in question have this attribute and that its type and value are unique across those devices.
    *
    * When the DRAListTypeAttributes feature gate is enabled, comparison uses set semantics (i.e., element order and duplicates are ignored): list-valued attributes must be pairwise disjoint across devices. Scalar values are treated as singleton sets for backward compatibility.
    *
@@ -7597,16 +7994,16 @@ export type DeviceConstraint = {
 
 /** DeviceCounterConsumption defines a set of counters that a device will consume from a CounterSet. */
 export type DeviceCounterConsumption = {
-  /** CounterSet is the name of the set from which the counters defined will be consumed. */
+  /** counterSet is the name of the set from which the counters defined will be consumed. */
   counterSet: string
   /**
-   * Counters defines the counters that will be consumed by the device.
+   * counters defines the counters that will be consumed by the device.
    *
    * The maximum number of counters is 32.
    */
-  counters: Record<string, Counter>
+  counters: Record<string, CounterRequirement>
   /**
-   * CompatibilityGroups is a list of opaque group names for this counter set consumption.
+   * compatibilityGroups is a list of opaque group names for this counter set consumption.
    *
    * Devices that consume counters from the same counter set may only be allocated at the same time ("co-allocated") if they all share at least one common group: the intersection of the CompatibilityGroups of all co-allocated devices on that counter set must be non-empty. Devices that consume from different counter sets are never compared via this field.
    *
@@ -7622,7 +8019,7 @@ export type DeviceCounterConsumption = {
 /** DeviceDerivedAttribute defines a derived attribute computed via CEL. */
 export type DeviceDerivedAttribute = {
   /**
-   * Name is the identifier for this derived attribute, used in constraints.
+   * name is the identifier for this derived attribute, used in constraints.
    *
    * It must be a DNS subdomain followed by a slash ("/") followed by a C identifier (e.g. "example.com/numaNode" or "derived/numaNode").
    *
@@ -7632,7 +8029,7 @@ export type DeviceDerivedAttribute = {
    */
   name: string
   /**
-   * Expression is a CEL expression evaluated against each candidate device. The expression must evaluate to a primitive scalar (string, integer, boolean, or semver) or a list of these scalars ([]string, []int64, []bool, []semver) to act as a virtual grouping key. Any other return type is an error and causes CEL evaluation for the device to fail.
+   * expression is a CEL expression evaluated against each candidate device. The expression must evaluate to a primitive scalar (string, integer, boolean, or semver) or a list of these scalars ([]string, []int64, []bool, []semver) to act as a virtual grouping key. Any other return type is an error and causes CEL evaluation for the device to fail.
    *
    * The expression's input is an object named "device", which carries the same properties as in a CELDeviceSelector.
    *
@@ -7648,7 +8045,7 @@ export type DeviceDerivedAttribute = {
 /** DeviceRequest is a request for devices required for a claim. This is typically a request for a single resource like a device, but can also ask for several identical devices. With FirstAvailable it is also possible to provide a prioritized list of requests. */
 export type DeviceRequest = {
   /**
-   * Name can be used to reference this request in a pod.spec.containers[].resources.claims entry and in a constraint of the claim.
+   * name can be used to reference this request in a pod.spec.containers[].resources.claims entry and in a constraint of the claim.
    *
    * References using the name in the DeviceRequest will uniquely identify a request when the Exactly field is set. When the FirstAvailable field is set, a reference to the name of the DeviceRequest will match whatever subrequest is chosen by the scheduler.
    *
@@ -7656,13 +8053,13 @@ export type DeviceRequest = {
    */
   name: string
   /**
-   * Exactly specifies the details for a single request that must be met exactly for the request to be satisfied.
+   * exactly specifies the details for a single request that must be met exactly for the request to be satisfied.
    *
    * One of Exactly or FirstAvailable must be set.
    */
   exactly?: ExactDeviceRequest
   /**
-   * FirstAvailable contains subrequests, of which exactly one will be selected by the scheduler. It tries to satisfy them in the order in which they are listed here. So if there are two entries in the list, the scheduler will only check the second one if it determines that the first one can not be used.
+   * firstAvailable contains subrequests, of which exactly one will be selected by the scheduler. It tries to satisfy them in the order in which they are listed here. So if there are two entries in the list, the scheduler will only check the second one if it determines that the first one can not be used.
    *
    * DRA does not yet implement scoring, so the scheduler will select the first set of devices that satisfies all the requests in the claim. And if the requirements can be satisfied on more than one node, other scheduling features will determine which node is chosen. This means that the set of devices allocated to a claim might not be the optimal set available to the cluster. Scoring will be implemented later.
    */
@@ -7672,68 +8069,80 @@ export type DeviceRequest = {
 /** DeviceRequestAllocationResult contains the allocation result for one request. */
 export type DeviceRequestAllocationResult = {
   /**
-   * Request is the name of the request in the claim which caused this device to be allocated. If it references a subrequest in the firstAvailable list on a DeviceRequest, this field must include both the name of the main request and the subrequest using the format <main request>/<subrequest>.
+   * request is the name of the request in the claim which caused this device to be allocated. If it references a subrequest in the firstAvailable list on a DeviceRequest, this field must include both the name of the main request and the subrequest using the format <main request>/<subrequest>.
    *
    * Multiple devices may have been allocated per request.
    */
   request: string
   /**
-   * Driver specifies the name of the DRA driver whose kubelet plugin should be invoked to process the allocation once the claim is needed on a node.
+   * driver specifies the name of the DRA driver whose kubelet plugin should be invoked to process the allocation once the claim is needed on a node.
    *
    * Must be a DNS subdomain and should end with a DNS domain owned by the vendor of the driver. It should use only lower case characters.
    */
   driver: string
   /**
-   * This name together with the driver name and the device name field identify which device was allocated (`<driver name>/<pool name>/<device name>`).
+   * pool specifies the name together with the driver name and the device name field identify which device was allocated (`<driver name>/<pool name>/<device name>`).
    *
    * Must not be longer than 253 characters and may contain one or more DNS sub-domains separated by slashes.
    */
   pool: string
-  /** Device references one device instance via its name in the driver's resource pool. It must be a DNS label. */
+  /** device references one device instance via its name in the driver's resource pool. It must be a DNS label. */
   device: string
   /**
-   * AdminAccess indicates that this device was allocated for administrative access. See the corresponding request field for a definition of mode.
+   * adminAccess indicates that this device was allocated for administrative access. See the corresponding request field for a definition of mode.
    *
    * Admin access is disabled if this field is unset or set to false, otherwise it is enabled.
    */
   adminAccess?: boolean
   /**
-   * A copy of all tolerations specified in the request at the time when the device got allocated.
+   * tolerations is a copy of all tolerations specified in the request at the time when the device got allocated.
    *
    * The maximum number of tolerations is 16.
    *
    * This is a beta field and requires enabling the DRADeviceTaints feature gate.
    */
   tolerations?: DeviceToleration[]
-  /**
-   * BindingConditions contains a copy of the BindingConditions from the corresponding ResourceSlice at the time of allocation.
-   *
-   * This is a beta field and requires enabling the DRADeviceBindingConditions and DRAResourceClaimDeviceStatus feature gates.
-   */
+  /** bindingConditions contains a copy of the BindingConditions from the corresponding ResourceSlice at the time of allocation. */
   bindingConditions?: string[]
-  /**
-   * BindingFailureConditions contains a copy of the BindingFailureConditions from the corresponding ResourceSlice at the time of allocation.
-   *
-   * This is a beta field and requires enabling the DRADeviceBindingConditions and DRAResourceClaimDeviceStatus feature gates.
-   */
+  /** bindingFailureConditions contains a copy of the BindingFailureConditions from the corresponding ResourceSlice at the time of allocation. */
   bindingFailureConditions?: string[]
-  /** ShareID uniquely identifies an individual allocation share of the device, used when the device supports multiple simultaneous allocations. It serves as an additional map key to differentiate concurrent shares of the same device. */
+  /** shareID uniquely identifies an individual allocation share of the device, used when the device supports multiple simultaneous allocations. It serves as an additional map key to differentiate concurrent shares of the same device. */
   shareID?: string
   /**
-   * ConsumedCapacity tracks the amount of capacity consumed per device as part of the claim request. The consumed amount may differ from the requested amount: it is rounded up to the nearest valid value based on the device’s requestPolicy if applicable (i.e., may not be less than the requested amount).
+   * consumedCapacity tracks the amount of capacity consumed per device as part of the claim request. The consumed amount may differ from the requested amount: it is rounded up to the nearest valid value based on the device’s requestPolicy if applicable (i.e., may not be less than the requested amount).
    *
    * The total consumed capacity for each device must not exceed the DeviceCapacity's Value.
    *
-   * This field is populated only for devices that allow multiple allocations. All capacity entries are included, even if the consumed amount is zero.
+   * This field is populated only for devices that allow multiple allocations. All capacity entries are included, even if the consumed amount is zero. The domain prefix in the capacity name may be omitted if it is the same as the driver name.
+   *
+   * ConsumedCapacity may have at most 32 entries. The values must not be negative.
    */
   consumedCapacity?: Record<string, string>
-  /** SkipNodeOperations lists node-local resource operations (gRPC calls) that will be skipped for this allocated device when determining whether operations are necessary on the node. If all allocated devices for a driver in a claim skip an operation, that gRPC call will be skipped. It is a copy of the ResourceSlice.spec.skipNodeOperations value at the time when the device was allocated. */
+  /** skipNodeOperations lists node-local resource operations (gRPC calls) that will be skipped for this allocated device when determining whether operations are necessary on the node. If all allocated devices for a driver in a claim skip an operation, that gRPC call will be skipped. It is a copy of the ResourceSlice.spec.skipNodeOperations value at the time when the device was allocated. */
   skipNodeOperations?: string[]
+  /**
+   * consumedCounters records resolved valueFrom consumption for the single device identified by this allocation result, grouped by counter set in that device's pool. Each result records only its own request-dependent amounts. The scheduler sums these amounts across non-admin allocation results, including multiple shares of the same device. Releasing one allocation releases its recorded amounts without changing those of other allocations.
+   *
+   * Quantities are resolved at allocation time from the matching claim capacity requests, including consumptionPolicy rounding. They may therefore be greater than the requested amounts. If the claim omits a mapped capacity request, consumption uses the shared counter's policy default, or its full value when no default is defined. All resolved valueFrom counters are included, even when their quantity is zero.
+   *
+   * The recorded amounts and counter set references remain authoritative if ResourceSlice mappings, defaults, or policies change. A mapping change does not move an existing allocation's consumption to a different counter set. DRA drivers can use these amounts without access to ResourceSlices.
+   *
+   * Fixed counter consumption is not recorded here. The scheduler determines fixed consumption from current ResourceSlices, including consumptionPolicy rounding, and counts it once per (driver, pool, device) with at least one non-admin allocation. If the device definition is missing, its fixed consumption is not counted. Current fixed consumption is added to the recorded request-dependent consumption; changing a counter from valueFrom to value does not replace the recorded amounts.
+   *
+   * Current counter values still define the total budget. Reducing a counter below its recorded consumption prevents further counter consumption; existing allocation results are not changed. Recorded amounts are still counted if the allocated device is no longer present in current ResourceSlices. Amounts that refer to a missing counter set or counter are ignored.
+   *
+   * ResourceSlice updates do not resize or revoke existing allocations. Drivers must ensure that updates remain compatible with existing allocations, or arrange for affected allocations to be released first.
+   *
+   * This field is populated only for non-admin allocations when DRASharedConsumableCapacity is enabled. An absent field means that no request-dependent consumption was recorded, including for allocations made before the feature was enabled. If this field is absent, the scheduler counts this allocation's request-dependent counter consumption as zero. It does not reconstruct that consumption from the device's current valueFrom mappings.
+   *
+   * The list contains at most 2 counter sets (the maximum a device may consume in a ResourceSlice), keyed by counter set name. Its order has no correspondence to the order of counter sets or devices in ResourceSlices.
+   */
+  consumedCounters?: CounterSetConsumption[]
 }
 
 /** DeviceSelector must have exactly one field set. */
 export type DeviceSelector = {
-  /** CEL contains a CEL expression for selecting a device. */
+  /** cel contains a CEL expression for selecting a device. */
   cel?: CELDeviceSelector
 }
 
@@ -7744,23 +8153,23 @@ export type DeviceSelector = {
  */
 export type DeviceSubRequest = {
   /**
-   * Name can be used to reference this subrequest in the list of constraints or the list of configurations for the claim. References must use the format <main request>/<subrequest>.
+   * name can be used to reference this subrequest in the list of constraints or the list of configurations for the claim. References must use the format <main request>/<subrequest>.
    *
    * Must be a DNS label.
    */
   name: string
   /**
-   * DeviceClassName references a specific DeviceClass, which can define additional configuration and selectors to be inherited by this subrequest.
+   * deviceClassName references a specific DeviceClass, which can define additional configuration and selectors to be inherited by this subrequest.
    *
    * A class is required. Which classes are available depends on the cluster.
    *
    * Administrators may use this to restrict which devices may get requested by only installing classes with selectors for permitted devices. If users are free to request anything without restrictions, then administrators can create an empty DeviceClass for users to reference.
    */
   deviceClassName: string
-  /** Selectors define criteria which must be satisfied by a specific device in order for that device to be considered for this subrequest. All selectors must be satisfied for a device to be considered. */
+  /** selectors define criteria which must be satisfied by a specific device in order for that device to be considered for this subrequest. All selectors must be satisfied for a device to be considered. */
   selectors?: DeviceSelector[]
   /**
-   * AllocationMode and its related fields define how devices are allocated to satisfy this subrequest. Supported values are:
+   * allocationMode and its related fields define how devices are allocated to satisfy this subrequest. Supported values are:
    *
    * - ExactCount: This request is for a specific number of devices.
    *   This is the default. The exact number is provided in the
@@ -7780,10 +8189,10 @@ export type DeviceSubRequest = {
    *  - `"ExactCount"`
    */
   allocationMode?: string
-  /** Count is used only when the count mode is "ExactCount". Must be greater than zero. If AllocationMode is ExactCount and this field is not specified, the default is one. */
+  /** count is used only when the count mode is "ExactCount". Must be greater than zero. If AllocationMode is ExactCount and this field is not specified, the default is one. */
   count?: number
   /**
-   * If specified, the request's tolerations.
+   * tolerations if specified, the request's tolerations.
    *
    * Tolerations for NoSchedule are required to allocate a device which has a taint with that effect. The same applies to NoExecute.
    *
@@ -7795,7 +8204,7 @@ export type DeviceSubRequest = {
    */
   tolerations?: DeviceToleration[]
   /**
-   * Capacity define resource requirements against each capacity.
+   * capacity define resource requirements against each capacity.
    *
    * If this field is unset and the device supports multiple allocations, the default value will be applied to each capacity according to requestPolicy. For the capacity that has no requestPolicy, default is the full capacity value.
    *
@@ -7803,7 +8212,7 @@ export type DeviceSubRequest = {
    */
   capacity?: CapacityRequirements
   /**
-   * DerivedAttributes defines a set of virtual attributes computed via CEL expressions for each candidate device. These virtual attributes can be referenced in `.devices.constraints` to align and match different devices (e.g., co-allocating a GPU and a NIC on the same NUMA node) even if their drivers publish different attributes. Derived attributes are not available via `device.attributes` in the CEL environment when evaluating selector expressions.
+   * derivedAttributes defines a set of virtual attributes computed via CEL expressions for each candidate device. These virtual attributes can be referenced in `.devices.constraints` to align and match different devices (e.g., co-allocating a GPU and a NIC on the same NUMA node) even if their drivers publish different attributes. Derived attributes are not available via `device.attributes` in the CEL environment when evaluating selector expressions.
    *
    * Derived attributes allow you to extract, transform, or normalize topology information (such as extracting a NUMA index from a complex topology string or renaming a vendor-specific attribute) into a common virtual attribute name at scheduling time. The scheduler then evaluates these virtual attributes exactly like static attributes when matching constraints.
    *
@@ -7818,12 +8227,12 @@ export type DeviceSubRequest = {
 
 /** The device this taint is attached to has the "effect" on any claim which does not tolerate the taint and, through the claim, to pods using the claim. */
 export type DeviceTaint = {
-  /** The taint key to be applied to a device. Must be a label name. */
+  /** key is the taint key to be applied to a device. Must be a label name. */
   key: string
-  /** The taint value corresponding to the taint key. Must be a label value. */
+  /** value is the taint value corresponding to the taint key. Must be a label value. */
   value?: string
   /**
-   * The effect of the taint on claims that do not tolerate the taint and through such claims on the pods using them.
+   * effect is the effect of the taint on claims that do not tolerate the taint and through such claims on the pods using them.
    *
    * Valid effects are None, NoSchedule and NoExecute. PreferNoSchedule as used for nodes is not valid here. More effects may get added in the future. Consumers must treat unknown effects like None.
    *
@@ -7835,7 +8244,7 @@ export type DeviceTaint = {
    */
   effect: string
   /**
-   * TimeAdded represents the time at which the taint was added or (only in a DeviceTaintRule) the effect was modified. Added automatically during create or update if not set.
+   * timeAdded represents the time at which the taint was added or (only in a DeviceTaintRule) the effect was modified. Added automatically during create or update if not set.
    *
    * In addition, in a DeviceTaintRule a value provided during an update gets replaced with the current time if the provided value is the same as the old one and the new effect is different. Changing the key and/or value while keeping the effect unchanged is possible and does not update the time stamp because the eviction which uses it is either already started (NoExecute) or not started yet (NoEffect, NoSchedule).
    */
@@ -7848,30 +8257,30 @@ export type DeviceTaintRule = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object metadata */
+  /** metadata is the standard object's metadata. */
   metadata?: ObjectMeta
   /**
-   * Spec specifies the selector and one taint.
+   * spec specifies the selector and one taint.
    *
    * Changing the spec automatically increments the metadata.generation number.
    */
   spec: DeviceTaintRuleSpec
-  /** Status provides information about what was requested in the spec. */
+  /** status provides information about what was requested in the spec. */
   status?: DeviceTaintRuleStatus
 }
 
 /** DeviceTaintRuleSpec specifies the selector and one taint. */
 export type DeviceTaintRuleSpec = {
-  /** DeviceSelector defines which device(s) the taint is applied to. All selector criteria must be satisfied for a device to match. The empty selector matches all devices. Without a selector, no devices are matches. */
+  /** deviceSelector defines which device(s) the taint is applied to. All selector criteria must be satisfied for a device to match. The empty selector matches all devices. Without a selector, no devices are matches. */
   deviceSelector?: DeviceTaintSelector
-  /** The taint that gets applied to matching devices. */
+  /** taint is the taint that gets applied to matching devices. */
   taint: DeviceTaint
 }
 
 /** DeviceTaintRuleStatus provides information about an on-going pod eviction. */
 export type DeviceTaintRuleStatus = {
   /**
-   * Conditions provide information about the state of the DeviceTaintRule and the cluster at some point in time, in a machine-readable and human-readable format.
+   * conditions provide information about the state of the DeviceTaintRule and the cluster at some point in time, in a machine-readable and human-readable format.
    *
    * The following condition is currently defined as part of this API, more may get added: - Type: EvictionInProgress - Status: True if there are currently pods which need to be evicted, False otherwise
    *   (includes the effects which don't cause eviction).
@@ -7887,28 +8296,34 @@ export type DeviceTaintRuleStatus = {
 
 /** DeviceTaintSelector defines which device(s) a DeviceTaintRule applies to. The empty selector matches all devices. Without a selector, no devices are matched. */
 export type DeviceTaintSelector = {
-  /** If driver is set, only devices from that driver are selected. This fields corresponds to slice.spec.driver. */
+  /** driver is the driver name. If driver is set, only devices from that driver are selected. This fields corresponds to slice.spec.driver. */
   driver?: string
   /**
-   * If pool is set, only devices in that pool are selected.
+   * pool is the pool name. If pool is set, only devices in that pool are selected.
    *
    * Also setting the driver name may be useful to avoid ambiguity when different drivers use the same pool name, but this is not required because selecting pools from different drivers may also be useful, for example when drivers with node-local devices use the node name as their pool name.
    */
   pool?: string
   /**
-   * If device is set, only devices with that name are selected. This field corresponds to slice.spec.devices[].name.
+   * device represents the name of the device. If device is set, only devices with that name are selected. This field corresponds to slice.spec.devices[].name.
    *
    * Setting also driver and pool may be required to avoid ambiguity, but is not required.
    */
   device?: string
+  /**
+   * all explicitly selects every device from every driver in the cluster when set to true. It must not be combined with driver, pool, or device: those must all be unset when all is true.
+   *
+   * Leaving driver, pool, and device all unset also selects every device, for historical reasons, but doing so without setting all is deprecated and may be rejected in a future release. Set all explicitly instead.
+   */
+  all?: boolean
 }
 
 /** The ResourceClaim this DeviceToleration is attached to tolerates any taint that matches the triple <key,value,effect> using the matching operator <operator>. */
 export type DeviceToleration = {
-  /** Key is the taint key that the toleration applies to. Empty means match all taint keys. If the key is empty, operator must be Exists; this combination means to match all values and all keys. Must be a label name. */
+  /** key is the taint key that the toleration applies to. Empty means match all taint keys. If the key is empty, operator must be Exists; this combination means to match all values and all keys. Must be a label name. */
   key?: string
   /**
-   * Operator represents a key's relationship to the value. Valid operators are Exists and Equal. Defaults to Equal. Exists is equivalent to wildcard for value, so that a ResourceClaim can tolerate all taints of a particular category.
+   * operator represents a key's relationship to the value. Valid operators are Exists and Equal. Defaults to Equal. Exists is equivalent to wildcard for value, so that a ResourceClaim can tolerate all taints of a particular category.
    *
    *
    * Possible enum values:
@@ -7916,10 +8331,10 @@ export type DeviceToleration = {
    *  - `"Exists"`
    */
   operator?: string
-  /** Value is the taint value the toleration matches to. If the operator is Exists, the value must be empty, otherwise just a regular string. Must be a label value. */
+  /** value is the taint value the toleration matches to. If the operator is Exists, the value must be empty, otherwise just a regular string. Must be a label value. */
   value?: string
   /**
-   * Effect indicates the taint effect to match. Empty means match all taint effects. When specified, allowed values are NoSchedule and NoExecute.
+   * effect indicates the taint effect to match. Empty means match all taint effects. When specified, allowed values are NoSchedule and NoExecute.
    *
    *
    * Possible enum values:
@@ -7928,24 +8343,24 @@ export type DeviceToleration = {
    *  - `"None"` No effect, the taint is purely informational.
    */
   effect?: string
-  /** TolerationSeconds represents the period of time the toleration (which must be of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default, it is not set, which means tolerate the taint forever (do not evict). Zero and negative values will be treated as 0 (evict immediately) by the system. If larger than zero, the time when the pod needs to be evicted is calculated as <time when taint was adedd> + <toleration seconds>. */
+  /** tolerationSeconds represents the period of time the toleration (which must be of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default, it is not set, which means tolerate the taint forever (do not evict). Zero and negative values will be treated as 0 (evict immediately) by the system. If larger than zero, the time when the pod needs to be evicted is calculated as <time when taint was adedd> + <toleration seconds>. */
   tolerationSeconds?: number
 }
 
 /** ExactDeviceRequest is a request for one or more identical devices. */
 export type ExactDeviceRequest = {
   /**
-   * DeviceClassName references a specific DeviceClass, which can define additional configuration and selectors to be inherited by this request.
+   * deviceClassName references a specific DeviceClass, which can define additional configuration and selectors to be inherited by this request.
    *
    * A DeviceClassName is required.
    *
    * Administrators may use this to restrict which devices may get requested by only installing classes with selectors for permitted devices. If users are free to request anything without restrictions, then administrators can create an empty DeviceClass for users to reference.
    */
   deviceClassName: string
-  /** Selectors define criteria which must be satisfied by a specific device in order for that device to be considered for this request. All selectors must be satisfied for a device to be considered. */
+  /** selectors define criteria which must be satisfied by a specific device in order for that device to be considered for this request. All selectors must be satisfied for a device to be considered. */
   selectors?: DeviceSelector[]
   /**
-   * AllocationMode and its related fields define how devices are allocated to satisfy this request. Supported values are:
+   * allocationMode and its related fields define how devices are allocated to satisfy this request. Supported values are:
    *
    * - ExactCount: This request is for a specific number of devices.
    *   This is the default. The exact number is provided in the
@@ -7966,16 +8381,16 @@ export type ExactDeviceRequest = {
    *  - `"ExactCount"`
    */
   allocationMode?: string
-  /** Count is used only when the count mode is "ExactCount". Must be greater than zero. If AllocationMode is ExactCount and this field is not specified, the default is one. */
+  /** count is used only when the count mode is "ExactCount". Must be greater than zero. If AllocationMode is ExactCount and this field is not specified, the default is one. */
   count?: number
   /**
-   * AdminAccess indicates that this is a claim for administrative access to the device(s). Claims with AdminAccess are expected to be used for monitoring or other management services for a device.  They ignore all ordinary claims to the device with respect to access modes and any resource allocations.
+   * adminAccess indicates that this is a claim for administrative access to the device(s). Claims with AdminAccess are expected to be used for monitoring or other management services for a device.  They ignore all ordinary claims to the device with respect to access modes and any resource allocations.
    *
    * Admin access is disabled if this field is unset or set to false, otherwise it is enabled.
    */
   adminAccess?: boolean
   /**
-   * If specified, the request's tolerations.
+   * tolerations if specified, the request's tolerations.
    *
    * Tolerations for NoSchedule are required to allocate a device which has a taint with that effect. The same applies to NoExecute.
    *
@@ -7987,7 +8402,7 @@ export type ExactDeviceRequest = {
    */
   tolerations?: DeviceToleration[]
   /**
-   * Capacity define resource requirements against each capacity.
+   * capacity define resource requirements against each capacity.
    *
    * If this field is unset and the device supports multiple allocations, the default value will be applied to each capacity according to requestPolicy. For the capacity that has no requestPolicy, default is the full capacity value.
    *
@@ -7995,7 +8410,7 @@ export type ExactDeviceRequest = {
    */
   capacity?: CapacityRequirements
   /**
-   * DerivedAttributes defines a set of virtual attributes computed via CEL expressions for each candidate device. These virtual attributes can be referenced in `.devices.constraints` to align and match different devices (e.g., co-allocating a GPU and a NIC on the same NUMA node) even if their drivers publish different attributes. Derived attributes are not available via `device.attributes` in the CEL environment when evaluating selector expressions.
+   * derivedAttributes defines a set of virtual attributes computed via CEL expressions for each candidate device. These virtual attributes can be referenced in `.devices.constraints` to align and match different devices (e.g., co-allocating a GPU and a NIC on the same NUMA node) even if their drivers publish different attributes. Derived attributes are not available via `device.attributes` in the CEL environment when evaluating selector expressions.
    *
    * Derived attributes allow you to extract, transform, or normalize topology information (such as extracting a NUMA index from a complex topology string or renaming a vendor-specific attribute) into a common virtual attribute name at scheduling time. The scheduler then evaluates these virtual attributes exactly like static attributes when matching constraints.
    *
@@ -8008,54 +8423,79 @@ export type ExactDeviceRequest = {
   derivedAttributes?: DeviceDerivedAttribute[]
 }
 
+/** ExtendedResourceRequest defines fields which the scheduler copies onto the device request it synthesizes for an extended resource. */
+export type ExtendedResourceRequest = {
+  /**
+   * capacity defines the fixed capacity amounts that the scheduler requests on every ResourceClaim it synthesizes to satisfy the extended resource of this class.
+   *
+   * The value is copied, unmodified, onto the capacity of each device request synthesized for this class, so it has the same semantics as DeviceRequest.capacity: it applies to each device allocation. A pod requesting more than one device through the extended resource gets that capacity once per device, not once per pod.
+   *
+   * The devices selected by this class must advertise the referenced capacities. Otherwise the extended resource requests cannot be satisfied, the same way as with a selector that matches no devices.
+   */
+  capacity?: CapacityRequirements
+}
+
 /** NetworkDeviceData provides network-related details for the allocated device. This information may be filled by drivers or other components to configure or identify the device within a network context. */
 export type NetworkDeviceData = {
   /**
-   * InterfaceName specifies the name of the network interface associated with the allocated device. This might be the name of a physical or virtual network interface being configured in the pod.
+   * interfaceName specifies the name of the network interface associated with the allocated device. This might be the name of a physical or virtual network interface being configured in the pod.
    *
    * Must not be longer than 256 bytes.
    */
   interfaceName?: string
-  /** IPs lists the network addresses assigned to the device's network interface. This can include both IPv4 and IPv6 addresses. The IPs are in the CIDR notation, which includes both the address and the associated subnet mask. e.g.: "192.0.2.5/24" for IPv4 and "2001:db8::5/64" for IPv6. */
+  /** ips lists the network addresses assigned to the device's network interface. This can include both IPv4 and IPv6 addresses. The IPs are in the CIDR notation, which includes both the address and the associated subnet mask. e.g.: "192.0.2.5/24" for IPv4 and "2001:db8::5/64" for IPv6. */
   ips?: string[]
   /**
-   * HardwareAddress represents the hardware address (e.g. MAC Address) of the device's network interface.
+   * hardwareAddress represents the hardware address (e.g. MAC Address) of the device's network interface.
    *
    * Must not be longer than 128 bytes.
    */
   hardwareAddress?: string
 }
 
-/** NodeAllocatableMapping defines how a DRA allocation directly translates into a node allocatable resource quantity. The mapping can be derived from either the count of allocated devices (via deviceMultiplier) or the specific capacity consumed (via capacityKey and capacityMultiplier). These options are mutually exclusive. Kubelet adds this mapped resource quantity from claim to both requests and limits at the pod-level cgroup, and to limits at the container-level cgroup for each container referencing the claim. */
+/** NodeAllocatableMapping defines how a DRA allocation directly translates into a node allocatable resource quantity. The mapping can be derived from either the count of allocated devices (via deviceMultiplier) or the specific capacity consumed (via capacityKey and capacityMultiplier). These options are mutually exclusive. The scheduler records the mapped quantity in the pod's `status.extraNodeAllocatableResources`: once in the requests and limits of the pod level entry, and in the limits of the container entry of each container referencing the claim, so that each of these containers can use all of it while the pod level entry caps their total usage. */
 export type NodeAllocatableMapping = {
-  /** CapacityKey references a capacity name defined as a key in the `spec.devices[*].capacity` map. When this field is set, the value associated with this key in the `status.allocation.devices.results[*].consumedCapacity` map (for a specific claim allocation) determines the base quantity for the node allocatable resource. `capacityMultiplier` must also be set and is multiplied with the base quantity. For example, if `spec.devices[*].capacity` has an entry "dra.example.com/memory": "128Gi", and this field is set to "dra.example.com/memory", then for a claim allocation that consumes { "dra.example.com/memory": "4Gi" } the base quantity for the node allocatable resource mapping will be "4Gi". The final node allocatable resource amount is `consumedCapacity[capacityKey]` * `capacityMultiplier`. */
+  /**
+   * capacityKey references a capacity name defined as a key in the `spec.devices[*].capacity` map. When this field is set, the value associated with this key in the `status.allocation.devices.results[*].consumedCapacity` map (for a specific claim allocation) determines the base quantity for the node allocatable resource. `capacityMultiplier` must also be set and is multiplied with the base quantity.
+   *
+   * For example, if `spec.devices[*].capacity` has an entry "dra.example.com/memory": "128Gi", and this field is set to "dra.example.com/memory", then for a claim allocation that consumes { "dra.example.com/memory": "4Gi" } the base quantity for the node allocatable resource mapping will be "4Gi". The final node allocatable resource amount is `consumedCapacity[capacityKey]` * `capacityMultiplier`.
+   *
+   * In this example, "dra.example.com/memory" is a fictional standardized capacity name. For driver-specific capacities the driver name can be omitted. As defined for consumedCapacity, the capacity consumption may be recorded there with or without the driver name.
+   */
   capacityKey?: string
-  /** CapacityMultiplier is used as a multiplier for the allocated capacity consumed. It is only valid if `capacityKey` is set. The final node allocatable resource amount is `consumedCapacity[capacityKey]` * `capacityMultiplier`. For example, if a Device's capacity "dra.example.com/cores" is consumed, and each "core" provides 2 "cpu"s, the mapping would be: {ResourceName: "cpu", capacityKey: "dra.example.com/cores", capacityMultiplier: "2"}. If a claim consumes 8 "dra.example.com/cores", the CPU footprint is 8 * 2 = 16. */
+  /** capacityMultiplier is used as a multiplier for the allocated capacity consumed. It is only valid if `capacityKey` is set. The final node allocatable resource amount is `consumedCapacity[capacityKey]` * `capacityMultiplier`. For example, if a Device's capacity "dra.example.com/cores" is consumed, and each "core" provides 2 "cpu"s, the mapping would be: {ResourceName: "cpu", capacityKey: "dra.example.com/cores", capacityMultiplier: "2"}. If a claim consumes 8 "dra.example.com/cores", the CPU footprint is 8 * 2 = 16. */
   capacityMultiplier?: string
-  /** DeviceMultiplier is used as a multiplier for the allocated device count in the claim. The final node allocatable resource amount is `deviceCount` * `deviceMultiplier`. For example, a DRA driver representing each cache complex (CCX) as a device would have {ResourceName: "cpu", deviceMultiplier: "8"} in its `nodeAllocatableResources`. If 2 devices (CCX) are allocated to the claim, 2 * 8 = 16 CPUs would be considered as allocated. It is only valid when `capacityKey` and `capacityMultiplier` are not set. */
+  /** deviceMultiplier is used as a multiplier for the allocated device count in the claim. The final node allocatable resource amount is `deviceCount` * `deviceMultiplier`. For example, a DRA driver representing each cache complex (CCX) as a device would have {ResourceName: "cpu", deviceMultiplier: "8"} in its `nodeAllocatableResources`. If 2 devices (CCX) are allocated to the claim, 2 * 8 = 16 CPUs would be considered as allocated. It is only valid when `capacityKey` and `capacityMultiplier` are not set. */
   deviceMultiplier?: string
 }
 
-/** NodeAllocatableOverhead defines auxiliary resource overheads incurred when allocating a device. Overheads can be specified as a fixed cost per pod referencing the claim, a variable cost per container reference, or both. Kubelet accounts for this overhead by adding it to both the pod-level and container-level cgroups of referencing containers. */
+/** NodeAllocatableOverhead defines auxiliary resource overheads incurred when allocating a device. Overheads can be specified as a fixed cost per pod referencing the claim, a variable cost per container reference, or both. The scheduler records the overhead in the pod's `status.extraNodeAllocatableResources`, as described for perContainer. */
 export type NodeAllocatableOverhead = {
-  /** PerPod is overhead applied once per pod referencing the claim on this node. This is a flat overhead incurred for every pod referencing the claim. */
+  /** perPod is overhead applied once per pod referencing the claim on this node. This is a flat overhead incurred for every pod referencing the claim. */
   perPod?: string
-  /** PerContainer is applied per container reference to the claim. This models overhead scaling linearly with the number of containers actively using the device. When both PerPod and PerContainer are specified, the total overhead allocated for each pod referencing the claim is computed as: Quantity = PerPod + (PerContainer * NumReferences) Kubelet accounts for this overhead in cgroups: - Pod-level cgroup (requests and limits): Kubelet adds PerPod + (PerContainer * NumReferences). - Container-level cgroup (limits only): Kubelet adds PerPod + PerContainer for each referencing container. This allows any single container to access the pod-level overhead, while the parent cgroup caps the total usage to account for PerPod exactly once. */
+  /**
+   * perContainer is applied per container reference to the claim. This models overhead scaling linearly with the number of containers actively using the device. When both PerPod and PerContainer are specified, the total overhead allocated for each pod referencing the claim is computed as: Quantity = PerPod + (PerContainer * NumReferences) The scheduler records this overhead in the pod's `status.extraNodeAllocatableResources`: - The pod level entry (requests and limits) gets PerPod + (PerContainer * NumReferences).
+   *   PerContainer of a non-restartable init container counts towards the pod's peak resource
+   *   calculation (see Pod `spec.initContainers`), not for the pod's entire duration.
+   * - The container entry of each referencing container gets PerContainer in its requests,
+   *   and PerPod + PerContainer in its limits.
+   * This allows any single container to use the pod level overhead, while the pod level entry caps the total usage to account for PerPod exactly once.
+   */
   perContainer?: string
 }
 
 /** NodeAllocatableResource defines the translation between the DRA device/capacity units requested to the corresponding quantity of the node allocatable resource. At least one of Mapping or Overhead must be specified. Not specifying either is an invalid configuration. */
 export type NodeAllocatableResource = {
-  /** Mapping is used when the device directly models a node allocatable resource like standard CPU or memory (e.g., with a CPU DRA driver). The calculated quantity is accounted for exactly once per claim instance on the node. To prevent node cgroup isolation friction, the scheduler explicitly blocks sharing mapped device claims across multiple pods. */
+  /** mapping is used when the device directly models a node allocatable resource like standard CPU or memory (e.g., with a CPU DRA driver). The calculated quantity is accounted for exactly once per claim instance on the node. To prevent node cgroup isolation friction, the scheduler explicitly blocks sharing mapped device claims across multiple pods. */
   mapping?: NodeAllocatableMapping
-  /** Overhead contains fields for modeling auxiliary overhead incurred on node allocatable resources when allocating devices that are not themselves modeling a node allocatable resource (e.g., host memory overhead for GPUs). Sharing overhead-mapped claims across multiple pods is allowed. The node allocatable overhead is accounted for individually for each pod referencing the claim. Overhead is always subtracted from the node's allocatable capacity for the resource, even when mapping is specified for the same resource. Eg: If a device models memory capacity per socket as a consumable capacity pool via Mapping (with CapacityKey), any overhead specified for the same resource will be subtracted from the node's general allocatable capacity and not from the per-socket capacity pool in Mapping. */
+  /** overhead contains fields for modeling auxiliary overhead incurred on node allocatable resources when allocating devices that are not themselves modeling a node allocatable resource (e.g., host memory overhead for GPUs). Sharing overhead-mapped claims across multiple pods is allowed. The node allocatable overhead is accounted for individually for each pod referencing the claim. Overhead is always subtracted from the node's allocatable capacity for the resource, even when mapping is specified for the same resource. Eg: If a device models memory capacity per socket as a consumable capacity pool via Mapping (with CapacityKey), any overhead specified for the same resource will be subtracted from the node's general allocatable capacity and not from the per-socket capacity pool in Mapping. */
   overhead?: NodeAllocatableOverhead
 }
 
 /** OpaqueDeviceConfiguration contains configuration parameters for a driver in a format defined by the driver vendor. */
 export type OpaqueDeviceConfiguration = {
   /**
-   * Driver is used to determine which kubelet plugin needs to be passed these configuration parameters.
+   * driver is used to determine which kubelet plugin needs to be passed these configuration parameters.
    *
    * An admission policy provided by the driver developer could use this to decide whether it needs to validate them.
    *
@@ -8063,7 +8503,7 @@ export type OpaqueDeviceConfiguration = {
    */
   driver: string
   /**
-   * Parameters can contain arbitrary data. It is the responsibility of the driver developer to handle validation and versioning. Typically this includes self-identification and a version ("kind" + "apiVersion" for Kubernetes types), with conversion between different versions.
+   * parameters can contain arbitrary data. It is the responsibility of the driver developer to handle validation and versioning. Typically this includes self-identification and a version ("kind" + "apiVersion" for Kubernetes types), with conversion between different versions.
    *
    * The length of the raw data must be smaller or equal to 10 Ki.
    */
@@ -8076,38 +8516,38 @@ export type ResourceClaim = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object metadata */
+  /** metadata is the standard object metadata. */
   metadata?: ObjectMeta
-  /** Spec describes what is being requested and how to configure it. The spec is immutable. */
+  /** spec describes what is being requested and how to configure it. The spec is immutable. */
   spec?: ResourceClaimSpec
-  /** Status describes whether the claim is ready to use and what has been allocated. */
+  /** status describes whether the claim is ready to use and what has been allocated. */
   status?: ResourceClaimStatus
 }
 
 /** ResourceClaimConsumerReference contains enough information to let you locate the consumer of a ResourceClaim. The user must be a resource in the same namespace as the ResourceClaim. */
 export type ResourceClaimConsumerReference = {
-  /** APIGroup is the group for the resource being referenced. It is empty for the core API. This matches the group in the APIVersion that is used when creating the resources. */
+  /** apiGroup is the group for the resource being referenced. It is empty for the core API. This matches the group in the APIVersion that is used when creating the resources. */
   apiGroup?: string
-  /** Resource is the type of resource being referenced, for example "pods". */
+  /** resource is the type of resource being referenced, for example "pods". */
   resource: string
-  /** Name is the name of resource being referenced. */
+  /** name is the name of resource being referenced. */
   name: string
-  /** UID identifies exactly one incarnation of the resource. */
+  /** uid identifies exactly one incarnation of the resource. */
   uid: string
 }
 
 /** ResourceClaimSpec defines what is being requested in a ResourceClaim and how to configure it. */
 export type ResourceClaimSpec = {
-  /** Devices defines how to request devices. */
+  /** devices defines how to request devices. */
   devices?: DeviceClaim
 }
 
 /** ResourceClaimStatus tracks whether the resource has been allocated and what the result of that was. */
 export type ResourceClaimStatus = {
-  /** Allocation is set once the claim has been allocated successfully. */
+  /** allocation is set once the claim has been allocated successfully. */
   allocation?: AllocationResult
   /**
-   * ReservedFor indicates which entities are currently allowed to use the claim. A Pod which references a ResourceClaim which is not reserved for that Pod will not be started. A claim that is in use or might be in use because it has been reserved must not get deallocated.
+   * reservedFor indicates which entities are currently allowed to use the claim. A Pod which references a ResourceClaim which is not reserved for that Pod will not be started. A claim that is in use or might be in use because it has been reserved must not get deallocated.
    *
    * In a cluster with multiple scheduler instances, two pods might get scheduled concurrently by different schedulers. When they reference the same ResourceClaim which already has reached its maximum number of consumers, only one pod can be scheduled.
    *
@@ -8116,7 +8556,7 @@ export type ResourceClaimStatus = {
    * There can be at most 256 such reservations. This may get increased in the future, but not reduced.
    */
   reservedFor?: ResourceClaimConsumerReference[]
-  /** Devices contains the status of each device allocated for this claim, as reported by the driver. This can include driver-specific information. Entries are owned by their respective drivers. */
+  /** devices contains the status of each device allocated for this claim, as reported by the driver. This can include driver-specific information. Entries are owned by their respective drivers. */
   devices?: AllocatedDeviceStatus[]
 }
 
@@ -8126,10 +8566,10 @@ export type ResourceClaimTemplate = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object metadata */
+  /** metadata is the standard object's metadata. */
   metadata?: ObjectMeta
   /**
-   * Describes the ResourceClaim that is to be generated.
+   * spec describes the ResourceClaim that is to be generated.
    *
    * This field is immutable. A ResourceClaim will get created by the control plane for a Pod when needed and then not get updated anymore.
    */
@@ -8138,28 +8578,28 @@ export type ResourceClaimTemplate = {
 
 /** ResourceClaimTemplateSpec contains the metadata and fields for a ResourceClaim. */
 export type ResourceClaimTemplateSpec = {
-  /** ObjectMeta may contain labels and annotations that will be copied into the ResourceClaim when creating it. No other fields are allowed and will be rejected during validation. */
+  /** metadata may contain labels and annotations that will be copied into the ResourceClaim when creating it. No other fields are allowed and will be rejected during validation. */
   metadata?: ObjectMeta
-  /** Spec for the ResourceClaim. The entire content is copied unchanged into the ResourceClaim that gets created from this template. The same fields as in a ResourceClaim are also valid here. */
+  /** spec for the ResourceClaim. The entire content is copied unchanged into the ResourceClaim that gets created from this template. The same fields as in a ResourceClaim are also valid here. */
   spec?: ResourceClaimSpec
 }
 
 /** ResourcePool describes the pool that ResourceSlices belong to. */
 export type ResourcePool = {
   /**
-   * Name is used to identify the pool. For node-local devices, this is often the node name, but this is not required. A field selector can be used to list only ResourceSlice objects belonging to a certain pool.
+   * name is used to identify the pool. For node-local devices, this is often the node name, but this is not required. A field selector can be used to list only ResourceSlice objects belonging to a certain pool.
    *
    * It must not be longer than 253 characters and must consist of one or more DNS sub-domains separated by slashes. This field is immutable.
    */
   name: string
   /**
-   * Generation tracks the change in a pool over time. Whenever a driver changes something about one or more of the resources in a pool, it must change the generation in all ResourceSlices which are part of that pool. Consumers of ResourceSlices should only consider resources from the pool with the highest generation number. The generation may be reset by drivers, which should be fine for consumers, assuming that all ResourceSlices in a pool are updated to match or deleted.
+   * generation tracks the change in a pool over time. Whenever a driver changes something about one or more of the resources in a pool, it must change the generation in all ResourceSlices which are part of that pool. Consumers of ResourceSlices should only consider resources from the pool with the highest generation number. The generation may be reset by drivers, which should be fine for consumers, assuming that all ResourceSlices in a pool are updated to match or deleted.
    *
    * Combined with ResourceSliceCount, this mechanism enables consumers to detect pools which are comprised of multiple ResourceSlices and are in an incomplete state.
    */
   generation: number
   /**
-   * ResourceSliceCount is the total number of ResourceSlices in the pool at this generation number. Must be greater than zero.
+   * resourceSliceCount is the total number of ResourceSlices in the pool at this generation number. Must be greater than zero.
    *
    * Consumers can use this to check whether they have seen all ResourceSlices belonging to the same pool.
    */
@@ -8182,10 +8622,10 @@ export type ResourceSlice = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object metadata */
+  /** metadata is the standard object's metadata. */
   metadata?: ObjectMeta
   /**
-   * Contains the information published by the driver.
+   * spec contains the information published by the driver.
    *
    * Changing the spec automatically increments the metadata.generation number.
    */
@@ -8195,15 +8635,15 @@ export type ResourceSlice = {
 /** ResourceSliceSpec contains the information published by the driver in one ResourceSlice. */
 export type ResourceSliceSpec = {
   /**
-   * Driver identifies the DRA driver providing the capacity information. A field selector can be used to list only ResourceSlice objects with a certain driver name.
+   * driver identifies the DRA driver providing the capacity information. A field selector can be used to list only ResourceSlice objects with a certain driver name.
    *
    * Must be a DNS subdomain and should end with a DNS domain owned by the vendor of the driver. It should use only lower case characters. This field is immutable.
    */
   driver: string
-  /** Pool describes the pool that this ResourceSlice belongs to. */
+  /** pool describes the pool that this ResourceSlice belongs to. */
   pool: ResourcePool
   /**
-   * NodeName identifies the node which provides the resources in this pool. A field selector can be used to list only ResourceSlice objects belonging to a certain node.
+   * nodeName identifies the node which provides the resources in this pool. A field selector can be used to list only ResourceSlice objects belonging to a certain node.
    *
    * This field can be used to limit access from nodes to ResourceSlices with the same node name. It also indicates to autoscalers that adding new nodes of the same type as some old node might also make new resources available.
    *
@@ -8211,7 +8651,7 @@ export type ResourceSliceSpec = {
    */
   nodeName?: string
   /**
-   * NodeSelector defines which nodes have access to the resources in the pool, when that pool is not limited to a single node.
+   * nodeSelector defines which nodes have access to the resources in the pool, when that pool is not limited to a single node.
    *
    * Must use exactly one term.
    *
@@ -8219,13 +8659,13 @@ export type ResourceSliceSpec = {
    */
   nodeSelector?: NodeSelector
   /**
-   * AllNodes indicates that all nodes have access to the resources in the pool.
+   * allNodes indicates that all nodes have access to the resources in the pool.
    *
    * Exactly one of NodeName, NodeSelector, AllNodes, and PerDeviceNodeSelection must be set.
    */
   allNodes?: boolean
   /**
-   * Devices lists some or all of the devices in this pool.
+   * devices lists some or all of the devices in this pool.
    *
    * Must not have more than 128 entries. If any device uses taints or consumes counters the limit is 64.
    *
@@ -8233,13 +8673,13 @@ export type ResourceSliceSpec = {
    */
   devices?: Device[]
   /**
-   * PerDeviceNodeSelection defines whether the access from nodes to resources in the pool is set on the ResourceSlice level or on each device. If it is set to true, every device defined the ResourceSlice must specify this individually.
+   * perDeviceNodeSelection defines whether the access from nodes to resources in the pool is set on the ResourceSlice level or on each device. If it is set to true, every device defined the ResourceSlice must specify this individually.
    *
    * Exactly one of NodeName, NodeSelector, AllNodes, and PerDeviceNodeSelection must be set.
    */
   perDeviceNodeSelection?: boolean
   /**
-   * SharedCounters defines a list of counter sets, each of which has a name and a list of counters available.
+   * sharedCounters defines a list of counter sets, each of which has a name and a list of counters available.
    *
    * The names of the counter sets must be unique in the ResourcePool.
    *
@@ -8249,13 +8689,13 @@ export type ResourceSliceSpec = {
    */
   sharedCounters?: CounterSet[]
   /**
-   * PartitionTypeAttribute names a string device attribute (by fully qualified name, e.g. "gpu.example.com/profile") whose value labels each device with its partition type, such as "Full" or "Half" for a MIG-style GPU.
+   * partitionTypeAttribute names a string device attribute (by fully qualified name, e.g. "gpu.example.com/profile") whose value labels each device with its partition type, such as "Full" or "Half" for a MIG-style GPU.
    *
    * When set, every partitionable device in the slice must carry the attribute and devices sharing a value must share the same ConsumesCounters cost.
    */
   partitionTypeAttribute?: string
   /**
-   * SkipNodeOperations lists node-local resource operations (gRPC calls) that will be skipped for the devices in this slice when determining whether operations are necessary on the node. If all allocated devices for a driver in a claim skip an operation, that gRPC call will be skipped. Valid values are:
+   * skipNodeOperations lists node-local resource operations (gRPC calls) that will be skipped for the devices in this slice when determining whether operations are necessary on the node. If all allocated devices for a driver in a claim skip an operation, that gRPC call will be skipped. Valid values are:
    *
    * - "NodePrepareResources": NodePrepareResources gRPC calls are skipped. This
    *   value cannot be specified unless "NodeUnprepareResources" is also listed
@@ -8289,12 +8729,6 @@ export type PriorityClass = {
    *  - `"PreemptLowerPriority"` means that pod can preempt other pods with lower priority.
    */
   preemptionPolicy?: string
-}
-
-/** TopologyConstraint defines a topology constraint for a PodGroup. */
-export type TopologyConstraint = {
-  /** key specifies the key of the node label representing the topology domain. All pods within the PodGroup must be colocated within the same domain instance. Different PodGroups can land on different domain instances even if they derive from the same PodGroupTemplate. Examples: "topology.kubernetes.io/rack" */
-  key: string
 }
 
 /** WorkloadPodGroupAllDisruptionMode indicates that all pods in the group must be disrupted together. */
@@ -8343,6 +8777,12 @@ export type WorkloadPodGroupSchedulingPolicy = {
 
 /** WorkloadPodGroupSingleDisruptionMode indicates that individual pods can be disrupted independently. */
 export type WorkloadPodGroupSingleDisruptionMode = object
+
+/** WorkloadTopologyConstraint defines a topology constraint for a group of pods managed by a workload controller. */
+export type TopologyConstraint = {
+  /** key specifies the key of the node label representing the topology domain. All pods within the PodGroup (or CompositePodGroup) must be colocated within the same domain instance. Different groups can land on different domain instances even if they derive from the same template. Nodes where this label is missing or has an empty value do not belong to any domain instance, so pods within the PodGroup/CompositePodGroup cannot be scheduled onto them. Examples: "topology.kubernetes.io/rack" */
+  key: string
+}
 
 /** CSIDriver captures information about a Container Storage Interface (CSI) volume driver deployed on the cluster. Kubernetes attach detach controller uses this object to determine whether attach is required. Kubelet uses this object to determine whether pod information needs to be passed on mount. CSIDriver objects are non-namespaced. */
 export type CSIDriver = {
@@ -8465,7 +8905,7 @@ export type CSIDriverSpec = {
   preventPodSchedulingIfMissing?: boolean
 }
 
-/** CSINode holds information about all CSI drivers installed on a node. CSI drivers do not need to create the CSINode object directly. As long as they use the node-driver-registrar sidecar container, the kubelet will automatically populate the CSINode object for the CSI driver as part of kubelet plugin registration. CSINode has the same name as a node. If the object is missing, it means either there are no CSI Drivers available on the node, or the Kubelet version is low enough that it doesn't create this object. CSINode has an OwnerReference that points to the corresponding node object. */
+/** CSINode holds information about all CSI drivers installed on a node. CSI drivers do not need to create the CSINode object directly. As long as they use the node-driver-registrar sidecar container, the kubelet will automatically populate the CSINode object for the CSI driver as part of kubelet plugin registration. For a driver in spec.driverRegistrations, the kubelet only adds the registration, and external-attacher populates its spec.drivers entry. CSINode has the same name as a node. If the object is missing, it means either there are no CSI Drivers available on the node, or the Kubelet version is low enough that it doesn't create this object. CSINode has an OwnerReference that points to the corresponding node object. */
 export type CSINode = {
   /** Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds */
   kind?: string
@@ -8485,21 +8925,31 @@ export type CSINodeDriver = {
   name: string
   /** nodeID of the node from the driver point of view. This field enables Kubernetes to communicate with storage systems that do not share the same nomenclature for nodes. For example, Kubernetes may refer to a given node as "node1", but the storage system may refer to the same node as "nodeA". When Kubernetes issues a command to the storage system to attach a volume to a specific node, it can use this field to refer to the node name using the ID that the storage system will understand, e.g. "nodeA" instead of "node1". This field is required. */
   nodeID: string
-  /** topologyKeys is the list of keys supported by the driver. When a driver is initialized on a cluster, it provides a set of topology keys that it understands (e.g. "company.com/zone", "company.com/region"). When a driver is initialized on a node, it provides the same topology keys along with values. Kubelet will expose these topology keys as labels on its own node object. When Kubernetes does topology aware provisioning, it can use this list to determine which labels it should retrieve from the node object and pass back to the driver. It is possible for different nodes to use different topology keys. This can be empty if driver does not support topology. */
+  /** topologyKeys is the list of keys supported by the driver. When a driver is initialized on a cluster, it provides a set of topology keys that it understands (e.g. "company.com/zone", "company.com/region"). When a driver is initialized on a node, it provides the same topology keys along with values. Kubelet will expose these topology keys as labels on its own node object. For a driver in spec.driverRegistrations, external-attacher adds these labels instead. When Kubernetes does topology aware provisioning, it can use this list to determine which labels it should retrieve from the node object and pass back to the driver. It is possible for different nodes to use different topology keys. This can be empty if driver does not support topology. */
   topologyKeys?: string[] | null
   /** allocatable represents the volume resources of a node that are available for scheduling. This field is beta. */
   allocatable?: VolumeNodeResources
 }
 
+/** CSINodeDriverRegistration holds the node ID of a CSI driver whose topology and volume attachment limit are reported by the CSI controller. */
+export type CSINodeDriverRegistration = {
+  /** name is the name of the CSI driver. This MUST be the same name returned by the CSI GetPluginInfo() call for that driver. This field is required. */
+  name: string
+  /** nodeID is the ID of the node from the driver's point of view, as returned by the driver's NodeGetInfo call. This field is required. */
+  nodeID: string
+}
+
 /** CSINodeSpec holds information about the specification of all CSI drivers installed on a node */
 export type CSINodeSpec = {
-  /** drivers is a list of information of all CSI Drivers existing on a node. If all drivers in the list are uninstalled, this can become empty. */
+  /** drivers is a list of information of all CSI Drivers existing on a node. If all drivers in the list are uninstalled, this can become empty. A driver in driverRegistrations may be missing from this list until external-attacher adds it. */
   drivers?: CSINodeDriver[] | null
+  /** driverRegistrations lists CSI drivers on this node whose topology and volume attachment limit are reported by the CSI controller instead of the node. kubelet adds an entry with the node ID returned by the driver's NodeGetInfo call, and external-attacher then adds the driver to drivers using ControllerGetNodeInfo. An entry's nodeID must match the nodeID of the drivers entry with the same name, if one exists. This is an alpha field and requires enabling the CSIControllerGetNodeInfo feature gate. */
+  driverRegistrations?: CSINodeDriverRegistration[]
 }
 
 /** CSINodeStatus contains health and status information for storage on a node. */
 export type CSINodeStatus = {
-  /** storageHealth contains backend health reports for CSI drivers registered on the node. */
+  /** storageHealth contains backend health reports for CSI drivers registered on the node. This is an alpha field and requires enabling the CSIVolumeHealth feature gate. */
   storageHealth?: StorageHealth[]
 }
 
@@ -8590,23 +9040,27 @@ export type StorageClass = {
 export type StorageHealth = {
   /** name is the CSI driver name, matching CSINodeDriver.name. */
   name: string
-  /** healthConditions are the adverse storage backend conditions reported by the CSI driver. At most 16 conditions may be reported. */
+  /** healthConditions are the storage backend conditions reported by the CSI driver. At most 16 conditions may be reported. An empty list means the CSI driver either does not support storage health or has not reported it yet. If the driver supports storage health and its storage backend is healthy, the kubelet reports a StorageHealthy condition. */
   healthConditions?: StorageHealthCondition[]
 }
 
-/** StorageHealthCondition represents an adverse health condition reported by a CSI driver for its storage backend on a node. */
+/** StorageHealthCondition represents a health condition reported by a CSI driver for its storage backend on a node. */
 export type StorageHealthCondition = {
   /**
-   * status is the health status category. One of "StorageUnreachable", "StorageDegraded".
+   * status is the health status category. Possible values are: - "StorageHealthUnknown": the driver reported an unknown health status, or a status Kubernetes does not recognize; the backend must not be considered healthy. - "StorageUnreachable": the storage backend is unreachable. - "StorageDegraded": the storage backend is functioning with reduced capability. - "StorageHealthy": the storage backend is healthy as seen from this node.
+   *
+   * Additional values may be introduced as the CSI specification evolves. Writers that do not recognize a status may classify it as StorageHealthUnknown. Readers that do not recognize a status must use it only for health reporting and observability.
    *
    * Possible enum values:
    *  - `"StorageDegraded"` indicates the storage backend is functioning with reduced capability.
+   *  - `"StorageHealthUnknown"` indicates that the driver reported an unknown health status, or a status Kubernetes does not recognize. The storage subsystem should not be considered healthy.
+   *  - `"StorageHealthy"` indicates that the storage backend is healthy as seen from this node.
    *  - `"StorageUnreachable"` indicates the storage backend is unreachable.
    */
   status: string
-  /** reason is a brief CamelCase machine-parseable reason. Maximum permitted length of a reason is 256 characters. */
+  /** reason is a brief CamelCase machine-parseable reason. Maximum permitted length of a reason is 256 bytes. */
   reason: string
-  /** message is a human-readable description. Maximum permitted length of a message is 1024 characters. */
+  /** message is a human-readable description. Maximum permitted length of a message is 1024 bytes. */
   message?: string
   /**
    * accessMode is the access mode affected. Nil means all access modes are affected.
@@ -8626,7 +9080,7 @@ export type StorageHealthCondition = {
    *  - `"Filesystem"` means the volume will be or is formatted with a filesystem.
    */
   volumeMode?: string
-  /** lastTransitionTime is when this condition first appeared at its current state. */
+  /** lastTransitionTime is when this condition first appeared at its current state. lastTransitionTime remains unchanged when only the message changes. */
   lastTransitionTime?: string | null
 }
 
@@ -8730,25 +9184,25 @@ export type StorageVersionMigration = {
   kind?: string
   /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
   apiVersion?: string
-  /** Standard object metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  /** metadata is the standard object metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
   metadata?: ObjectMeta
-  /** Specification of the migration. */
+  /** spec is the specification of the migration. */
   spec?: StorageVersionMigrationSpec
-  /** Status of the migration. */
+  /** status is the status of the migration. */
   status?: StorageVersionMigrationStatus
 }
 
 /** Spec of the storage version migration. */
 export type StorageVersionMigrationSpec = {
-  /** The resource that is being migrated. The migrator sends requests to the endpoint serving the resource. Immutable. */
+  /** resource is the resource that is being migrated. The migrator sends requests to the endpoint serving the resource. Immutable. */
   resource: GroupResource
 }
 
 /** Status of the storage version migration. */
 export type StorageVersionMigrationStatus = {
-  /** The latest available observations of the migration's current state. */
+  /** conditions is the latest available observations of the migration's current state. */
   conditions?: Condition[]
-  /** ResourceVersion to compare with the GC cache for performing the migration. This is the current resource version of given group, version and resource when kube-controller-manager first observes this StorageVersionMigration resource. */
+  /** resourceVersion is the resource version to compare with the GC cache for performing the migration. This is the current resource version of given group, version and resource when kube-controller-manager first observes this StorageVersionMigration resource. */
   resourceVersion?: string
 }
 
