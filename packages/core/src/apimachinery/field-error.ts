@@ -15,6 +15,8 @@ export type FieldErrorType =
   | 'FieldValueNotFound'
   | 'FieldValueTooLong'
   | 'FieldValueTooMany'
+  | 'FieldValueTooShort'
+  | 'FieldValueTooFew'
   | 'FieldValueTypeInvalid'
   | 'InternalError'
 
@@ -37,6 +39,8 @@ const typeText: Readonly<Record<FieldErrorType, string>> = {
   FieldValueNotFound: 'Not found',
   FieldValueTooLong: 'Too long',
   FieldValueTooMany: 'Too many',
+  FieldValueTooShort: 'Too short',
+  FieldValueTooFew: 'Too few',
   FieldValueTypeInvalid: 'Invalid value',
   InternalError: 'Internal error',
 }
@@ -217,6 +221,26 @@ export function tooMany(field: string, actualQuantity: number, maxQuantity: numb
   const detail =
     maxQuantity < 0 ? 'has too many items' : `must have at most ${maxQuantity} ${plural(maxQuantity, 'item')}`
   return fieldError('FieldValueTooMany', field, actualQuantity < 0 ? omitValue : actualQuantity, detail)
+}
+
+/** Creates the error for a value shorter than `minLength` characters. */
+export function tooShort(field: string, minLength: number): FieldError {
+  return fieldError(
+    'FieldValueTooShort',
+    field,
+    omitValue,
+    `must be at least ${minLength} ${plural(minLength, 'character')}`,
+  )
+}
+
+/** Creates the error for a list or map with fewer than `minQuantity` items. */
+export function tooFew(field: string, actualQuantity: number, minQuantity: number): FieldError {
+  return fieldError(
+    'FieldValueTooFew',
+    field,
+    actualQuantity,
+    `must have at least ${minQuantity} ${plural(minQuantity, 'item')}`,
+  )
 }
 
 function plural(count: number, unit: string): string {

@@ -272,7 +272,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
     const list = await this.#traced(options, () => this.watchCache.waitUntilFreshAndGetList(prepared, options))
     const { predicate } = options
     const limit = options.resourceVersion === '0' ? 0 : Math.max(0, predicate.limit)
-    const { items, hasMore } = select(list.elements, predicate, limit)
+    const { items, examined } = select(list.elements, predicate, limit)
+    const hasMore = examined < list.elements.count
     const continuation = prepareContinueToken(
       items.at(-1)?.key ?? '',
       // Before 1.38, the prefix lacks its trailing slash, so the token's start key begins with one.
@@ -283,7 +284,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
       predicate,
     )
     if (options.trace !== undefined && list.index !== '') options.trace.index = list.index
-    this.#metrics.listed(list.index, list.elements.count, items.length)
+    // With a selector, upstream fetches one more object to learn that the list continues.
+    this.#metrics.listed(list.index, examined + Number(hasMore && !predicate.empty), items.length)
     return {
       resourceVersion: printListResourceVersion(list.resourceVersion),
       continue: continuation.continue,
@@ -552,7 +554,7 @@ function select<T extends KubeObject>(
   elements: ElementRange<T>,
   predicate: SelectionPredicate,
   limit: number,
-): { items: StoredObject<T>[]; hasMore: boolean } {
+): { items: StoredObject<T>[]; examined: number } {
   const items: StoredObject<T>[] = []
   let examined = 0
   elements.visit((element) => {
@@ -561,7 +563,7 @@ function select<T extends KubeObject>(
     if (predicate.matchesShard(object.object) && predicate.matchesAttributes(labels, fields)) items.push(object)
     return items.length !== limit || limit === 0
   })
-  return { items, hasMore: examined < elements.count }
+  return { items, examined }
 }
 
 const dispatchers = new WeakMap<object, Pick<Dispatcher, 'isBacklogged'>>()

@@ -15,17 +15,29 @@ export interface VersionedFeature {
 export type FeatureName =
   | 'APIResponseCompression'
   | 'AllowUnsafeMalformedObjectDeletion'
+  | 'AtomicWriteVolumeUserFields'
   | 'ConcurrentWatchObjectDecode'
   | 'ConsistentGetFromCache'
   | 'ConsistentListFromCache'
   | 'ConsistentListFromCacheSkipTimeoutFallback'
+  | 'ContainerStopSignals'
+  | 'DRAFractionalCapacityRange'
+  | 'DRAListTypeAttributes'
+  | 'DRAOptionalNodeOperations'
   | 'DetectCacheInconsistency'
+  | 'EmptyDirVolumeMode'
   | 'EtcdRangeStream'
+  | 'GRPCContainerProbeTLS'
+  | 'H2CContainerProbe'
+  | 'InPlacePodVerticalScalingMemoryBackedVolumes'
+  | 'InPlacePodVerticalScalingSchedulerPreemption'
   | 'ListFromCacheSnapshot'
+  | 'PodLevelResourcesFixInitContainerLimits'
   | 'ResilientWatchCacheInitialization'
   | 'SeparateCacheWatchRPC'
   | 'ShardedListAndWatch'
   | 'SizeBasedListCostEstimate'
+  | 'StatefulSetRecreateStrategy'
   | 'WatchCacheInitializationPostStartHook'
   | 'WatchCacheStallResume'
   | 'WatchFromStorageWithoutPrevKV'
@@ -48,9 +60,9 @@ export const inertFeatures: ReadonlySet<string> = new Set<FeatureName>([
 ])
 
 /**
- * The kube-apiserver feature gates that affect the watch cache and its responses. They come from
- * `pkg/features/kube_features.go`, except WatchListClient, which is from `client-go: features/known_features.go`. Each
- * gate has one entry for each version in which it changed, oldest first.
+ * The kube-apiserver feature gates that affect the watch cache and its responses, and those that decide in 1.38 what is
+ * stored or valid. They come from `pkg/features/kube_features.go`, except WatchListClient, which is from
+ * `client-go: features/known_features.go`. Each gate has one entry for each version in which it changed, oldest first.
  */
 export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeature[]>> = {
   /** Compresses large responses. */
@@ -62,6 +74,11 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
   AllowUnsafeMalformedObjectDeletion: [
     { version: '1.32', stage: 'ALPHA', default: false },
     { version: '1.37', stage: 'BETA', default: true },
+  ],
+  /** A volume's `defaultUser` and a file's `user` set the owner of the files. */
+  AtomicWriteVolumeUserFields: [
+    { version: '1.37', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
   ],
   /** Decodes etcd watch events concurrently. Clients see no difference. */
   ConcurrentWatchObjectDecode: [
@@ -81,10 +98,55 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
   ],
   /** A consistent read that times out in the cache returns 429 instead of falling back to storage. */
   ConsistentListFromCacheSkipTimeoutFallback: [{ version: '1.37', stage: 'ALPHA', default: false }],
+  /** A container can set `lifecycle.stopSignal`. */
+  ContainerStopSignals: [
+    { version: '1.33', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
+  /** A capacity's request policy is checked in thousandths, instead of rounded up to whole numbers. */
+  DRAFractionalCapacityRange: [
+    { version: '1.37', stage: 'BETA', default: false },
+    { version: '1.38', stage: 'GA', default: true },
+  ],
+  /** A device's attribute can be a list. */
+  DRAListTypeAttributes: [
+    { version: '1.36', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
+  /** A ResourceSlice and an allocation can set `skipNodeOperations`. */
+  DRAOptionalNodeOperations: [
+    { version: '1.37', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
   /** Periodically compares the cache with storage. */
   DetectCacheInconsistency: [{ version: '1.34', stage: 'BETA', default: true }],
+  /** An `emptyDir` volume can set `mode`. */
+  EmptyDirVolumeMode: [
+    { version: '1.37', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
   /** Reads lists from etcd as a stream. */
   EtcdRangeStream: [{ version: '1.37', stage: 'BETA', default: true }],
+  /** A gRPC probe can set `mode`. */
+  GRPCContainerProbeTLS: [
+    { version: '1.37', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
+  /** An HTTP probe or hook can set `protocol`. In a pod, it defaults to `HTTP1`. */
+  H2CContainerProbe: [
+    { version: '1.37', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
+  /** A resize can change the `sizeLimit` of an `emptyDir` volume in memory. */
+  InPlacePodVerticalScalingMemoryBackedVolumes: [
+    { version: '1.37', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
+  /** A Node can set `podPreemptionPolicy`. */
+  InPlacePodVerticalScalingSchedulerPreemption: [
+    { version: '1.37', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
   /**
    * The cache keeps snapshots of its past states. It uses them to serve LISTs at an exact resourceVersion or with a
    * continue token.
@@ -93,6 +155,8 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.33', stage: 'ALPHA', default: false },
     { version: '1.34', stage: 'BETA', default: true },
   ],
+  /** An init container's limit may not exceed the pod's. */
+  PodLevelResourcesFixInitContainerLimits: [{ version: '1.38', stage: 'BETA', default: true }],
   /** While a cache is initializing, requests get a 429 or go to storage, instead of waiting for the cache. */
   ResilientWatchCacheInitialization: [
     { version: '1.31', stage: 'BETA', default: true },
@@ -111,6 +175,11 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
   ],
   /** The storage tracks object sizes, which kube-apiserver uses to estimate the cost of a LIST. */
   SizeBasedListCostEstimate: [{ version: '1.34', stage: 'BETA', default: true }],
+  /** A StatefulSet can use the update strategy `Recreate`. */
+  StatefulSetRecreateStrategy: [
+    { version: '1.37', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
   /** The server reports that it is ready only after its watch caches have initialized. */
   WatchCacheInitializationPostStartHook: [
     { version: '1.31', stage: 'BETA', default: false },

@@ -161,11 +161,12 @@ function goKind(value: unknown): string {
  * an invalid first character, and an unexpected end of input.
  */
 function goJsonError(bytes: Uint8Array): string {
-  const first = bytes.find((byte) => !' \t\r\n'.includes(String.fromCharCode(byte)))
-  const char = first === undefined ? '' : String.fromCharCode(first)
+  const at = bytes.findIndex((byte) => !' \t\r\n'.includes(String.fromCharCode(byte)))
+  const [char = ''] = at < 0 ? '' : new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes.subarray(at, at + 4))
   if (char === '' || '[{"-0123456789tfn'.includes(char)) return 'unexpected end of JSON input'
-  // Go's message shows the invalid byte as a quoted character. It treats the byte as a code point, not as UTF-8.
-  const shown = char === "'" ? "\\'" : goQuote(char).slice(1, -1)
+  // A byte that does not start a UTF-8 character is shown in hexadecimal.
+  const quoted = char === '\ufffd' ? `\\x${bytes[at]!.toString(16)}` : goQuote(char).slice(1, -1)
+  const shown = char === "'" ? "\\'" : quoted
   return `invalid character '${shown}' looking for beginning of value`
 }
 

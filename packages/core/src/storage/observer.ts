@@ -8,7 +8,9 @@ export type StorageOperation =
   | 'listWithCount'
   | 'create'
   | 'update'
+  | 'updateGet'
   | 'delete'
+  | 'deleteGet'
   | 'getCurrentResourceVersion'
 
 /** The amount of work that one list request took, for metrics. */

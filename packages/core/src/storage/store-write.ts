@@ -20,17 +20,23 @@ interface ObjectState<T extends KubeObject> {
 export class ObjectWriter<T extends KubeObject> {
   readonly #context: StoreContext<T>
   readonly #fullKey: string
+  /** The key in a failed precondition. It lacks the path prefix if the watch cache supplies the current object. */
+  readonly #shownKey: string
+  readonly #read: 'updateGet' | 'deleteGet'
   readonly #ignoreNotFound: boolean
   readonly #signal: AbortSignal | undefined
   readonly #readCurrent: ConditionalWriteOptions<T>['readCurrent']
 
   constructor(
     context: StoreContext<T>,
-    fullKey: string,
+    key: string,
+    read: 'updateGet' | 'deleteGet',
     options: ConditionalWriteOptions<T> & { readonly ignoreNotFound?: boolean },
   ) {
     this.#context = context
-    this.#fullKey = fullKey
+    this.#fullKey = context.fullKey(key, false)
+    this.#shownKey = options.readCurrent === undefined ? this.#fullKey : key
+    this.#read = read
     this.#ignoreNotFound = options.ignoreNotFound ?? false
     this.#signal = options.signal
     this.#readCurrent = options.readCurrent
@@ -47,7 +53,7 @@ export class ObjectWriter<T extends KubeObject> {
   }
 
   async #readStorage(): Promise<ObjectState<T>> {
-    const found = await this.#context.request('get', () =>
+    const found = await this.#context.request(this.#read, () =>
       this.#context.kv.get(this.#fullKey, { signal: this.#signal }),
     )
     return this.#stateOf(found.kv)
@@ -65,7 +71,7 @@ export class ObjectWriter<T extends KubeObject> {
     let current = guess === undefined
     let state = guess === undefined ? await this.#readState() : stateOfGuess(guess)
     for (;;) {
-      const refused = checkPreconditions(this.#fullKey, preconditions, state.stored)
+      const refused = checkPreconditions(this.#shownKey, preconditions, state.stored)
       if (refused !== undefined) {
         if (current) throw refused
         state = await this.#readState()
@@ -123,7 +129,7 @@ export class ObjectWriter<T extends KubeObject> {
     for (;;) {
       const stored = state.stored!
       try {
-        const refused = checkPreconditions(this.#fullKey, preconditions, stored)
+        const refused = checkPreconditions(this.#shownKey, preconditions, stored)
         if (refused !== undefined) throw refused
         await validateDeletion?.(stored)
       } catch (error) {
@@ -149,7 +155,7 @@ function stateOfGuess<T extends KubeObject>(guess: StoredObject<T>): ObjectState
 
 /** Returns the error for a failed precondition, if any (`pkg/storage/interfaces.go: Preconditions.Check`). */
 function checkPreconditions(
-  fullKey: string,
+  key: string,
   preconditions: Preconditions | undefined,
   stored: StoredObject | undefined,
 ): Error | undefined {
@@ -157,12 +163,12 @@ function checkPreconditions(
   const { uid = '', resourceVersion = '' } = stored?.object.metadata ?? {}
   if (preconditions.uid !== undefined && preconditions.uid !== uid) {
     const message = `Precondition failed: UID in precondition: ${preconditions.uid}, UID in object meta: ${uid}`
-    return newInvalidObjectError(fullKey, message)
+    return newInvalidObjectError(key, message)
   }
   if (preconditions.resourceVersion !== undefined && preconditions.resourceVersion !== resourceVersion) {
     const message = `Precondition failed: ResourceVersion in precondition: ${preconditions.resourceVersion}, ResourceVersion in object meta: ${resourceVersion}`
     const remedy = typeof preconditions.resourceVersion === 'string' ? '' : ` (the precondition ${versionMustBeString})`
-    return newInvalidObjectError(fullKey, message + remedy)
+    return newInvalidObjectError(key, message + remedy)
   }
   return undefined
 }

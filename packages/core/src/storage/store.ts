@@ -183,7 +183,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
 
   async delete(key: string, options: DeleteOptions<T> = {}): Promise<StoredObject<T>> {
     checkCallOptions('storage.delete', options)
-    return new ObjectWriter(this.#context, this.#context.fullKey(key, false), {
+    return new ObjectWriter(this.#context, key, 'deleteGet', {
       signal: options.signal,
       readCurrent: options.readCurrent,
     }).delete(options)
@@ -191,7 +191,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
 
   async guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>> {
     checkCallOptions('storage.guaranteedUpdate', options)
-    return new ObjectWriter(this.#context, this.#context.fullKey(key, false), options).update(options, this.#leases)
+    return new ObjectWriter(this.#context, key, 'updateGet', options).update(options, this.#leases)
   }
 
   async currentResourceVersion(options: CallOptions = {}): Promise<number> {
