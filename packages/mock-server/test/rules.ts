@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createKubeServer } from '../src/index.ts'
+import { oracleVersion } from '../../../test/support/real-server/files.ts'
 
 /** `METHOD path`, a body and headers. Every `{ns}` is replaced with the test's own namespace. */
 export type Request = readonly [line: string, body?: unknown, headers?: Readonly<Record<string, string>>]
@@ -23,7 +24,7 @@ export interface Rule {
  * `test/conformance/oracle/README.md`.
  */
 const real = process.env['KUBE_API']
-const server = createKubeServer()
+const server = createKubeServer({ emulatedVersion: oracleVersion })
 let namespaces = 0
 
 export function describeRules(name: string, rules: readonly Rule[]): void {

@@ -1,6 +1,6 @@
 import type { CallExpr, ComprehensionExpr, Expr, ListExpr, MapExpr, SelectExpr, StructExpr } from './ast.ts'
 import { reservedSymbols } from './escaping.ts'
-import { typeIdent, type Environment } from './environment.ts'
+import { standardTypeNames, typeIdent, type Environment } from './environment.ts'
 import type { FunctionDecl } from './functions/declare.ts'
 import type { Source } from './source.ts'
 import {
@@ -35,6 +35,8 @@ import {
   unwrapOptional,
 } from './unify.ts'
 import type { Value } from './values.ts'
+import { similarNames, undeclaredMessage } from './suggestions.ts'
+import { macroNames } from './macros.ts'
 
 /* This module implements the CEL type checker (`cel-go: checker/checker.go`). */
 
@@ -199,7 +201,32 @@ class Checker {
       return
     }
     this.#set(expr, errorType)
-    this.#error(id, `undeclared reference to '${name}' (in container '')`)
+    this.#reportUndeclared(id, name)
+  }
+
+  #reportUndeclared(id: number, name: string, similar = this.#similarNames(name)): void {
+    this.#error(id, undeclaredMessage(name, similar))
+  }
+
+  #similarNames(name: string): readonly string[] {
+    const { environment, variables } = this.#options
+    const macros = [...macroNames, ...(environment.bindings === true ? ['bind'] : [])]
+    return similarNames(
+      name,
+      new Set([...variables.keys(), ...environment.functions.keys(), ...standardTypeNames, ...macros]),
+    )
+  }
+
+  /** Reports a dotted name as a whole, if its first part is undeclared and it resembles a name such as `sets.contains`. */
+  #reportMisspelled(expr: Expr, name: string): boolean {
+    const parts = name.split('.')
+    const prefixes = parts.slice(1).map((_, i) => parts.slice(0, i + 1).join('.'))
+    if (prefixes.some((prefix) => (this.#resolve(prefix) ?? this.#typeNamed(prefix)) !== undefined)) return false
+    const similar = this.#similarNames(name)
+    if (similar.length === 0) return false
+    this.#set(expr, errorType)
+    this.#reportUndeclared(expr.id, name, similar)
+    return true
   }
 
   /** Returns the dotted name of a select chain such as `a.b.c`, or `undefined` for any other expression. */
@@ -230,6 +257,7 @@ class Checker {
         this.#set(expr, named)
         return { kind: 'ident', id: expr.id, name }
       }
+      if (this.#reportMisspelled(expr, name)) return expr
     }
     const operand = this.#check(expr.operand)
     const result = this.#fieldType(expr, operand, expr.field, false)
@@ -291,6 +319,7 @@ class Checker {
       this.#resolveOverload(checked, global, args, false)
       return checked
     }
+    if (qualified !== undefined && this.#reportMisspelled(expr, qualified)) return { ...expr, args }
     const target = this.#check(expr.target)
     const fn = functions.get(expr.fn)
     if (fn === undefined) return this.#undeclared({ ...expr, target }, args)
@@ -301,7 +330,7 @@ class Checker {
 
   #undeclared(expr: CallExpr, args: readonly Expr[]): Expr {
     this.#set(expr, errorType)
-    this.#error(expr.id, `undeclared reference to '${expr.fn}' (in container '')`)
+    this.#reportUndeclared(expr.id, expr.fn)
     return { ...expr, args }
   }
 
@@ -420,7 +449,7 @@ class Checker {
     }
     const type = typeIdent(name)
     this.#set(expr, errorType)
-    if (type === undefined) this.#error(expr.id, `undeclared reference to '${expr.typeName}' (in container '')`)
+    if (type === undefined) this.#reportUndeclared(expr.id, expr.typeName)
     else this.#error(expr.id, `'${name}' is not a message type`)
     return expr
   }

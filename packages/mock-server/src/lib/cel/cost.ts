@@ -172,6 +172,8 @@ class Coster implements SizeSource {
       const estimate = this.#functionCost(expr, overload, target, args, costs)
       total = union(total, estimate.cost)
       if (estimate.size !== undefined) size = size === undefined ? estimate.size : union(size, estimate.size)
+      if (estimate.itemSize !== undefined)
+        this.#entries.set(expr.id, { kind: 'list', key: one, value: estimate.itemSize })
       if (overload === 'index_list' || overload === 'index_map') {
         const [operand] = expr.args
         size = this.#entry(operand!)?.value

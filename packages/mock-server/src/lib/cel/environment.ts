@@ -22,6 +22,7 @@ import {
   uintType,
   type CelType,
 } from './types.ts'
+import { capabilities } from '../validation/capabilities.ts'
 
 /** The functions and features that are available to expressions (`apiserver: pkg/cel/environment`). */
 export interface Environment {
@@ -57,14 +58,18 @@ function environment(...libraries: readonly (readonly FunctionDecl[])[]): Enviro
 
 const common = [standardFunctions, extensionFunctions, kubernetesFunctions, authorizerFunctions]
 
-/**
- * The environment for new expressions. It has only the functions of the previous Kubernetes release, so that every
- * expression that is accepted still works after a rollback.
- */
-export const newExpressions: Environment = environment(...common)
+const NEWEST_MINOR = Math.max(...newestFunctions.keys())
+const environments = new Map<number, Environment>()
 
-/** The environment for expressions that are already stored. It also has the functions of the current Kubernetes release. */
-export const storedExpressions: Environment = environment(...common, newestFunctions)
+/** Returns the environment with the functions of a Kubernetes minor version, such as 37. */
+export function environmentOf(minor: number): Environment {
+  return environments.getOrInsertComputed(minor, () =>
+    environment(...common, ...[...newestFunctions].flatMap(([since, added]) => (since <= minor ? [added] : []))),
+  )
+}
+
+/** The environment for expressions that are already stored. It has every function, whichever version is emulated. */
+export const storedExpressions: Environment = environmentOf(NEWEST_MINOR)
 
 /** Extends an environment with the JSON patch functions. */
 export const withPatches: (environment: Environment) => Environment = onceForEach(({ functions }) => ({
@@ -77,9 +82,17 @@ export const withPatches: (environment: Environment) => Environment = onceForEac
  */
 export type Preexisting = Pick<ReadonlySet<string>, 'has'>
 
+/**
+ * Returns the minor version whose functions an expression may use. A new expression has only those of the release
+ * before the emulated one, so that it still works after a rollback.
+ */
+export function functionsMinorFor(text: string, preexisting?: Preexisting): number {
+  return preexisting?.has(text) ? NEWEST_MINOR : capabilities().emulatedMinor - 1
+}
+
 /** Chooses the environment according to whether the expression is new or already stored. */
-export function environmentFor(text: string, preexisting: Preexisting): Environment {
-  return preexisting.has(text) ? storedExpressions : newExpressions
+export function environmentFor(text: string, preexisting?: Preexisting): Environment {
+  return environmentOf(functionsMinorFor(text, preexisting))
 }
 
 const named: Readonly<Record<string, CelType>> = {
@@ -99,6 +112,11 @@ const named: Readonly<Record<string, CelType>> = {
   'net.IP': opaqueType('net.IP'),
   'net.CIDR': opaqueType('net.CIDR'),
 }
+
+/** The names of the types in CEL's standard library. */
+export const standardTypeNames: readonly string[] = ['type', ...Object.keys(named)].filter(
+  (name) => name !== 'dyn' && name !== 'optional_type' && !name.startsWith('net.'),
+)
 
 /**
  * If `name` is the name of a type, returns the type of that identifier. For example, the identifier `int` has the type

@@ -22,6 +22,8 @@ export interface CostNode {
 export interface CallEstimate {
   readonly cost: Range
   readonly size?: Range
+  /** The size of each item, if the result is a list. */
+  readonly itemSize?: Range
 }
 
 export interface SizeSource {
@@ -33,9 +35,10 @@ const maxNamePattern = 128
 const maxFormatSize = 64n
 
 const accessors = new Set(
-  `masked prefixLength family isUnspecified isLoopback isLinkLocalMulticast isLinkLocalUnicast isGlobalUnicast
-   format.named sign asInteger isInteger asApproximateFloat isGreaterThan isLessThan compareTo add sub major minor patch
-   getScheme getHostname getHost getPort getEscapedPath getQuery`.split(/\s+/),
+  `masked isMask prefixLength family isUnspecified isLoopback isLinkLocalMulticast isLinkLocalUnicast isGlobalUnicast
+   format.named sign asInteger isInteger asApproximateFloat isGreaterThan isLessThan compareTo add sub major minor patch`.split(
+    /\s+/,
+  ),
 )
 
 const scans: Readonly<Record<string, number>> = {
@@ -97,7 +100,11 @@ export function libraryCost(
       if (target === undefined) return undefined
       const limit = second?.expr?.kind === 'literal' ? second.expr.value : undefined
       const max = typeof limit === 'bigint' ? BigInt.asUintN(64, limit) : size(target).max
-      return { cost: scale(size(target), 2 * traversalFactor), size: { min: 0n, max } }
+      return {
+        cost: scale(size(target), 2 * traversalFactor),
+        size: { min: 0n, max },
+        itemSize: { min: 0n, max: size(target).max },
+      }
     }
     case 'join':
       return target && joinCost(target, first, size)
@@ -105,8 +112,18 @@ export function libraryCost(
     case 'findAll': {
       if (target === undefined || first === undefined) return undefined
       const cost = multiply(scale(add(size(target), one), traversalFactor), scale(size(first), patternFactor))
-      return { cost, size: { min: 0n, max: size(target).max } }
+      const found = { min: 0n, max: size(target).max }
+      return { cost, size: found, ...(fn === 'findAll' && { itemSize: found }) }
     }
+    case 'getScheme':
+    case 'getHostname':
+    case 'getHost':
+    case 'getPort':
+    case 'getQuery':
+      return target && { cost: one, size: size(target) }
+    case 'getEscapedPath':
+      // Escaping can turn each character into three.
+      return target && { cost: one, size: multiply(size(target), { min: 1n, max: 3n }) }
     case 'ip':
       if (overload === 'cidr_ip') return { cost: one }
       return first && { cost: scale(size(first), traversalFactor) }

@@ -230,6 +230,9 @@ const receiverMacros: Readonly<Record<string, Expander>> = {
   'sortBy:2': sortBy,
 }
 
+/** The names of the macros that every environment has. */
+export const macroNames: readonly string[] = ['has', ...Object.keys(receiverMacros).map((key) => key.split(':')[0]!)]
+
 /** Expands a method-style call such as `list.all(…)`. Returns `undefined` if the call is not a macro. */
 export function expandReceiverMacro(
   helper: MacroHelper,

@@ -35,7 +35,7 @@ describe('internalValue', () => {
   })
 
   it('returns null for nil pointers', () => {
-    expect(internalValue('*rbac.RoleRef', undefined)).toBeNull()
-    expect(internalValue('rbac.RoleRef', undefined)).toEqual({ APIGroup: '', Kind: '', Name: '' })
+    expect(internalValue('*rbac.Subject', undefined)).toBeNull()
+    expect(internalValue('rbac.Subject', undefined)).toEqual({ APIGroup: '', Kind: '', Name: '', Namespace: '' })
   })
 })

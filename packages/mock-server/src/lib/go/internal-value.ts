@@ -7,7 +7,7 @@ import { sortedByKey } from './order.ts'
  * Converts a value to the JSON of kube-apiserver's internal (unversioned) Go type, which some error messages print. In
  * that JSON, most fields have their Go names, and zero values are included.
  *
- * @param type the name of the internal type, such as `core.PodTemplateSpec` or `*rbac.RoleRef`
+ * @param type the name of the internal type, such as `core.PodTemplateSpec` or `*rbac.Subject`
  */
 export function internalValue(type: string, value: unknown): unknown {
   if (type.startsWith('*')) return value == null ? null : internalValue(type.slice(1), value)

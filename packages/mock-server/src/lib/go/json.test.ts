@@ -19,12 +19,12 @@ const errors: readonly [text: string, message: string][] = [
   ['{"a":tru}', "invalid character '}' in literal true (expecting 'e')"],
   ['{"a":01}', "invalid character '1' after object key:value pair"],
   ['-x', "invalid character 'x' in numeric literal"],
-  ['1.x', "invalid character 'x' after decimal point in numeric literal"],
-  ['1ex', "invalid character 'x' in exponent of numeric literal"],
-  ['"\\x"', "invalid character 'x' in string escape code"],
-  ['"\\u00g0"', "invalid character 'g' in \\u hexadecimal character escape"],
-  ['"a\nb"', "invalid character '\\n' in string literal"],
-  ['é', "invalid character 'Ã' looking for beginning of value"],
+  ['1.x', "invalid character 'x' in numeric literal"],
+  ['1ex', "invalid character 'x' in numeric literal"],
+  ['"\\x"', 'invalid escape sequence `\\x` in string'],
+  ['"\\u00g0"', 'invalid escape sequence `\\u00g0` in string'],
+  ['"a\nb"', "invalid character '\\n' in string"],
+  ['é', "invalid character 'é' looking for beginning of value"],
 ]
 
 describe('invalid JSON', () => {

@@ -148,7 +148,7 @@ function countMembers(value: unknown): number {
 const WHITESPACE = /[ \t\r\n]/
 const LITERALS: Readonly<Record<string, string>> = { t: 'true', f: 'false', n: 'null' }
 
-/** Returns Go's message for the first syntax error in invalid JSON (`encoding/json: scanner.go`). */
+/** Returns Go's message for the first syntax error in invalid JSON (`encoding/json: v2_scanner.go`). */
 export function syntaxErrorOf(text: string): string {
   try {
     new Scanner(text).scan()
@@ -180,16 +180,11 @@ class Scanner {
     if (this.#at < this.#text.length) this.#fail('after top-level value')
   }
 
-  /**
-   * Returns the current character. At the end of the input, throws Go's "unexpected end of JSON input".
-   *
-   * @param inside set in the middle of a token, for example to `in numeric literal`. As in Go, the error at the end of
-   * the input is then "invalid character ' ' in numeric literal" instead
-   */
-  #peek(inside?: string): string {
+  /** Returns the current character. At the end of the input, throws Go's "unexpected end of JSON input". */
+  #peek(): string {
     const char = this.#text[this.#at]
-    if (char !== undefined) return char
-    throw new ScanError(inside === undefined ? 'unexpected end of JSON input' : `invalid character ' ' ${inside}`)
+    if (char === undefined) throw new ScanError('unexpected end of JSON input')
+    return char
   }
 
   #fail(context: string): never {
@@ -207,7 +202,7 @@ class Scanner {
       this.#space()
       const char = this.#peek()
       if (char === '{' || char === '[') {
-        if (open.push(char) > MAX_DEPTH) this.#fail('exceeded max depth')
+        if (open.push(char) > MAX_DEPTH) throw new ScanError('exceeded max depth')
         this.#at++
         this.#space()
         if (this.#peek() === (char === '{' ? '}' : ']')) {
@@ -257,49 +252,53 @@ class Scanner {
     this.#at++
     for (;;) {
       const char = this.#peek()
-      if (char < ' ') this.#fail('in string literal')
+      if (char < ' ') this.#fail('in string')
       this.#at++
       if (char === '"') return
-      if (char !== '\\') continue
-      const escape = this.#peek('in string escape code')
-      if (escape === 'u') {
-        this.#at++
-        for (let i = 0; i < 4; i++, this.#at++) {
-          const context = 'in \\u hexadecimal character escape'
-          if (!/[0-9a-fA-F]/.test(this.#peek(context))) this.#fail(context)
-        }
-      } else if ('"\\/bfnrt'.includes(escape)) this.#at++
-      else this.#fail('in string escape code')
+      if (char === '\\') this.#escape()
     }
   }
 
-  #digits(context: string): void {
-    if (!isDigit(this.#peek(context))) this.#fail(context)
+  /** Scans what follows a backslash. */
+  #escape(): void {
+    const start = this.#at - 1
+    const isUnicode = this.#peek() === 'u'
+    // Go quotes a fixed number of bytes. If that splits a character, Go shows its bytes, and this shows U+FFFD.
+    const bytes = new TextEncoder().encode(this.#text.slice(start, start + 6)).subarray(0, isUnicode ? 6 : 2)
+    const escape = new TextDecoder().decode(bytes)
+    if (/^\\(["\\/bfnrt]|u[0-9a-fA-F]*)$/.test(escape)) {
+      this.#at = start + escape.length
+      return
+    }
+    const shown = /[`\ufffd\p{C}\p{Z}]/u.test(escape) ? goQuote(escape) : `\`${escape}\``
+    throw new ScanError(`invalid escape sequence ${shown} in string`)
+  }
+
+  #digits(): void {
+    if (!isDigit(this.#peek())) this.#fail('in numeric literal')
     while (isDigit(this.#text[this.#at])) this.#at++
   }
 
   #number(): void {
     if (this.#text[this.#at] === '-') this.#at++
-    const first = this.#peek('in numeric literal')
-    if (first === '0') this.#at++
-    else this.#digits('in numeric literal')
+    if (this.#peek() === '0') this.#at++
+    else this.#digits()
     if (this.#text[this.#at] === '.') {
       this.#at++
-      this.#digits('after decimal point in numeric literal')
+      this.#digits()
     }
     if (this.#text[this.#at] === 'e' || this.#text[this.#at] === 'E') {
       this.#at++
-      const sign = this.#peek('in exponent of numeric literal')
+      const sign = this.#peek()
       if (sign === '+' || sign === '-') this.#at++
-      this.#digits('in exponent of numeric literal')
+      this.#digits()
     }
   }
 
   #literal(word: string): void {
     this.#at++
     for (let i = 1; i < word.length; i++, this.#at++) {
-      const context = `in literal ${word} (expecting '${word[i]}')`
-      if (this.#peek(context) !== word[i]) this.#fail(context)
+      if (this.#peek() !== word[i]) this.#fail(`in literal ${word} (expecting '${word[i]}')`)
     }
   }
 }
@@ -310,9 +309,7 @@ function quoteChar(text: string, at: number): string {
   const char = String.fromCodePoint(text.codePointAt(at)!)
   if (char === "'") return "'\\''"
   if (char === '"') return `'"'`
-  // Go scans bytes, so it reports the first byte of a multi-byte character.
-  const byte = new TextEncoder().encode(char)[0]!
-  return `'${goQuote(byte < 0x80 ? char : String.fromCodePoint(byte)).slice(1, -1)}'`
+  return `'${goQuote(char).slice(1, -1)}'`
 }
 
 /**

@@ -57,9 +57,9 @@ describe('Quantity', () => {
   })
 
   it.each([
-    ['1e16', 10n ** 16n, 0n],
-    ['-350e36', 0n, 0n],
-    ['9223372036854775808', -(2n ** 63n), 0n],
+    ['1e16', 10n ** 16n, 2n ** 63n - 1n],
+    ['-350e36', -(2n ** 63n), -(2n ** 63n)],
+    ['9223372036854775808', 2n ** 63n - 1n, 2n ** 63n - 1n],
     ['1.5', 2n, 1500n],
   ])('converts %s to the same int64 values as upstream', (text, value, milliValue) => {
     const quantity = Quantity.parse(text)

@@ -42,18 +42,14 @@ export class Quantity {
   readonly nano: bigint
   readonly format: QuantityFormat
   #text: string | undefined
-  readonly #isScaled: boolean
 
   /**
    * @param text the result of `toString()`, if it is already known
-   * @param isScaled whether upstream would store the quantity as an int64 and a power of ten (`int64Amount`). If true,
-   * {@link value} returns 0 on int64 overflow
    */
-  constructor(nano: bigint, format: QuantityFormat, text?: string, isScaled = false) {
+  constructor(nano: bigint, format: QuantityFormat, text?: string) {
     this.nano = nano
     this.format = format
     this.#text = text
-    this.#isScaled = isScaled
   }
 
   /** Parses a quantity, and rounds excess precision away from zero. Throws a {@link QuantityError} if it is invalid. */
@@ -85,7 +81,7 @@ export class Quantity {
       // canonical.
       const kept = binary ? (value & 7n) !== 0n : scale % 3 === 0 && !digits.endsWith('000') && !digits.startsWith('0')
       const nano = binary ? (value << BigInt(exponent)) * NANO : value * tenTo(scale + 9)
-      return new Quantity(signed(nano), format, kept ? text : undefined, true)
+      return new Quantity(signed(nano), format, kept ? text : undefined)
     }
     const numerator = (binary ? value << BigInt(exponent) : value) * NANO * tenTo(Math.max(0, scale))
     const nano = ceilDivide(numerator, tenTo(Math.max(0, -scale)))
@@ -123,10 +119,7 @@ export class Quantity {
     return this.nano % NANO === 0n
   }
 
-  /**
-   * The integer value, rounded away from zero. On int64 overflow, this returns the same wrong value as upstream: 0 if
-   * upstream stores the quantity as an `int64Amount`, and the low 64 bits otherwise.
-   */
+  /** The integer value, rounded away from zero and clamped to the range of an int64. */
   get value(): bigint {
     return this.#in(NANO)
   }
@@ -138,8 +131,8 @@ export class Quantity {
 
   #in(unit: bigint): bigint {
     const whole = this.nano < 0n ? -ceilDivide(-this.nano, unit) : ceilDivide(this.nano, unit)
-    const kept = BigInt.asIntN(64, whole)
-    return kept !== whole && this.#isScaled ? 0n : kept
+    if (BigInt.asIntN(64, whole) === whole) return whole
+    return whole < 0n ? -(1n << 63n) : (1n << 63n) - 1n
   }
 
   /** Returns the canonical form, which uses the largest suffix that needs no fraction. */
@@ -168,8 +161,8 @@ export class Quantity {
       exponent += 3
     }
     if (this.format === 'DecimalExponent') return `${sign}${mantissa}${exponent === 0 ? '' : `e${exponent}`}`
-    // `E` is the largest suffix. For a larger exponent, upstream prints only the mantissa, so do the same.
-    return `${sign}${mantissa}${DECIMAL_SUFFIX.get(exponent) ?? ''}`
+    // `E` is the largest suffix.
+    return `${sign}${mantissa}${DECIMAL_SUFFIX.get(exponent) ?? `e${exponent}`}`
   }
 }
 

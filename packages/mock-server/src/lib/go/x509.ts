@@ -268,11 +268,13 @@ export interface PrivateKey {
   readonly publicValue: string | undefined
 }
 
-/** Parses a PKCS #1, PKCS #8 or SEC 1 private key (`crypto/tls: parsePrivateKey`). Returns `undefined` for other formats. */
+/**
+ * Parses a PKCS #1, PKCS #8 or SEC 1 private key (`crypto/tls: parsePrivateKey`). Returns `undefined` for other formats,
+ * and throws with Go's error message if the bytes are not DER.
+ */
 export function parsePrivateKey(bytes: Uint8Array): PrivateKey | undefined {
-  const key = new DERReader(bytes).read(SEQUENCE)
-  const version = key?.bytes(INTEGER)
-  if (key === undefined || version === undefined) return undefined
+  const key = new DERReader(bytes).read(SEQUENCE) ?? failUnmarshal(bytes, 'pkcs8')
+  if (key.bytes(INTEGER) === undefined) return undefined
   if (key.next(INTEGER)) return { algorithm: 'RSA', publicValue: rsaKey(key).value }
   if (key.next(OCTET_STRING)) return ellipticKey(key)
   const algorithm = key.read(SEQUENCE)?.hex(OBJECT_IDENTIFIER)

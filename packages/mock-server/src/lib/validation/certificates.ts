@@ -45,20 +45,17 @@ export function keyPairError(certificate: Uint8Array, key: Uint8Array): string |
   } catch (error) {
     return (error as Error).message
   }
-  const own = parseKey(found.bytes)
+  let own: ReturnType<typeof parsePrivateKey>
+  try {
+    own = parsePrivateKey(found.bytes)
+  } catch (error) {
+    return `tls: failed to parse private key: ${(error as Error).message}`
+  }
   if (own === undefined) return 'tls: failed to parse private key'
   if (leaf.publicKey === undefined) return 'tls: unknown public key algorithm'
   if (own.algorithm !== leaf.publicKey.algorithm) return 'tls: private key type does not match public key type'
   const matches = own.publicValue === undefined || own.publicValue === leaf.publicKey.value
   return matches ? undefined : 'tls: private key does not match public key'
-}
-
-function parseKey(bytes: Uint8Array): ReturnType<typeof parsePrivateKey> {
-  try {
-    return parsePrivateKey(bytes)
-  } catch {
-    return undefined
-  }
 }
 
 const namesOf = (blocks: readonly PEMBlock[]): string => `[${blocks.map(({ type }) => type).join(' ')}]`

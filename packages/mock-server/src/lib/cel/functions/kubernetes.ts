@@ -3,7 +3,7 @@ import { declare, type FunctionDecl } from './declare.ts'
 import { findFunctions } from './find.ts'
 import { formatFunctions } from './format.ts'
 import { listFunctions } from './list.ts'
-import { networkFunctions } from './network.ts'
+import { isMask, networkFunctions } from './network.ts'
 import { quantityFunctions } from './quantity.ts'
 import { semverFunctions } from './semver.ts'
 import { urlFunctions } from './url.ts'
@@ -26,11 +26,17 @@ export const patchFunctions: readonly FunctionDecl[] = [
   ),
 ]
 
-/** The functions that the previous Kubernetes release lacks. Only expressions that are already stored may use them. */
-export const newestFunctions: readonly FunctionDecl[] = [
-  declare('includes', 'list_includes_dyn_dyn dyn.(dyn) bool', ([values, wanted]) => {
-    if (!(values instanceof CelList)) return noSuchOverload
-    for (const value of values) if (equal(value, wanted!) === true) return true
-    return false
-  }),
-]
+/** The functions that recent Kubernetes releases added, by minor version. */
+export const newestFunctions: ReadonlyMap<number, readonly FunctionDecl[]> = new Map([
+  [
+    37,
+    [
+      declare('includes', 'list_includes_dyn_dyn dyn.(dyn) bool', ([values, wanted]) => {
+        if (!(values instanceof CelList)) return noSuchOverload
+        for (const value of values) if (equal(value, wanted!) === true) return true
+        return false
+      }),
+    ],
+  ],
+  [38, [isMask]],
+])

@@ -9,7 +9,7 @@ import {
   type Prefix,
 } from '../../go/net.ts'
 import { CidrValue, IpValue } from '../library-values.ts'
-import { CelError, noSuchOverload, type Value } from '../values.ts'
+import { CelError, equal, noSuchOverload, type Value } from '../values.ts'
 import { declare, type FunctionDecl, type Implementation } from './declare.ts'
 
 /* The CEL functions for IP addresses and CIDRs (`apiserver: pkg/cel/library/ip.go, cidr.go`). */
@@ -106,3 +106,8 @@ export const networkFunctions: readonly FunctionDecl[] = [
   declare('masked', 'cidr_masked cidr.() cidr', ([value]) => cidr(value).masked),
   declare('isCIDR', 'is_cidr (string) bool', ([value]) => !isCelError(readCidr(text(value)))),
 ]
+
+/** Whether a CIDR's address has no bits set beyond its prefix. */
+export const isMask: FunctionDecl = declare('isMask', 'cidr_is_mask cidr.() bool', ([value]) =>
+  equal(value!, cidr(value).masked),
+)
