@@ -138,7 +138,7 @@ const INTERNAL = 'Internal error occurred: '
 const wrongType = (given: string, field: string, type: string): string =>
   `${INTERNAL}json: cannot unmarshal ${given} into Go struct field ${field} of type ${type}`
 const notRegistered = (kind: string, version: string): string =>
-  `${INTERNAL}no kind "${kind}" is registered for version "${version}" in scheme "pkg/runtime/scheme.go:111"`
+  `${INTERNAL}no kind "${kind}" is registered for version "${version}" in scheme "pkg/runtime/scheme.go:110"`
 
 it.each([
   ['exec', 'command', 'sh', wrongType('string', 'PodExecOptions.command', '[]string')],

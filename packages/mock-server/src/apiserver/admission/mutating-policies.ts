@@ -127,7 +127,7 @@ function checkConvertible({ scope: { resource: requested } }: Attributes, { reso
   const [from, to] = [resource, requested].map(({ version, kind }) => `${version}.${kind}`)
   if (resource.group === requested.group) throw new MutationError(`converting (${from}) to (${to}): unknown conversion`)
   throw new MutationError(
-    `${from} is not suitable for converting to "${groupVersion(requested)}" in scheme "pkg/runtime/scheme.go:111"`,
+    `${from} is not suitable for converting to "${groupVersion(requested)}" in scheme "pkg/runtime/scheme.go:110"`,
   )
 }
 

@@ -65,6 +65,14 @@ export function tooLong(path: FieldPath, maxLength: number): FieldError {
   return core.tooLong(printed(path), maxLength)
 }
 
+export function tooShort(path: FieldPath, minLength: number): FieldError {
+  return core.tooShort(printed(path), minLength)
+}
+
+export function tooFew(path: FieldPath, actual: number, min: number): FieldError {
+  return core.tooFew(printed(path), actual, min)
+}
+
 export function tooMany(path: FieldPath, actual: number, max: number): FieldError {
   return core.tooMany(printed(path), actual, max)
 }

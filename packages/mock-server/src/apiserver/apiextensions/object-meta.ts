@@ -5,6 +5,7 @@ import { child, index, invalid, key, required, type FieldPath } from './field-er
 import { additionalSchema, asResourceRoot, hasPart, propertySchema, type JsonSchemaProps } from './types.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 import { decodeMeta, readableMeta } from '../metadata/decode-meta.ts'
+import { customMetaErrors } from '../metadata/declared-errors.ts'
 
 /**
  * Whether a schema contains an embedded resource. Most schemas do not, so the functions below can usually skip traversing
@@ -125,7 +126,8 @@ function validateEmbedded(path: FieldPath, object: JsonObject): FieldError[] {
         // An embedded resource may omit its name and namespace. Use a placeholder for a missing name, and validate the
         // namespace only if it is set.
         const named = { ...meta, name: meta.name || 'fakename' }
-        errors.push(...validateObjectMeta(named, (meta.namespace ?? '') !== '', isPathSegmentName, at))
+        const found = validateObjectMeta(named, (meta.namespace ?? '') !== '', isPathSegmentName, at)
+        errors.push(...customMetaErrors(found, at))
       }
     }
   }

@@ -4,13 +4,15 @@ import {
   invalid,
   notSupported,
   required,
+  tooFew,
   tooLong,
   tooMany,
+  tooShort,
   typeInvalid,
   type FieldPath,
 } from './field-errors.ts'
 
-type Code = 'type' | 'required' | 'enum' | 'tooLong' | 'maxItems' | 'maxProperties' | 'other'
+type Code = 'type' | 'required' | 'enum' | 'tooLong' | 'tooShort' | 'tooFew' | 'maxItems' | 'maxProperties' | 'other'
 
 /** A schema validation error. */
 export interface Problem {
@@ -79,6 +81,10 @@ export function toFieldError(path: FieldPath, problem: Problem): FieldError {
       )
     case 'tooLong':
       return tooLong(at, problem.valid as number)
+    case 'tooShort':
+      return tooShort(at, problem.valid as number)
+    case 'tooFew':
+      return tooFew(at, problem.value as number, problem.valid as number)
     case 'maxItems':
     case 'maxProperties':
       return tooMany(at, problem.value as number, problem.valid as number)

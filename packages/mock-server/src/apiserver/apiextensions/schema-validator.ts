@@ -100,7 +100,7 @@ function validateString(schema: JsonSchemaProps, path: string, value: string, re
   }
   if (minLength !== undefined && runeCount(value) < minLength) {
     const message = `${path} in body should be at least ${minLength} chars long`
-    return result.add({ name: path, code: 'other', message, value })
+    return result.add({ name: path, code: 'tooShort', message, value, valid: minLength })
   }
   if (pattern !== undefined && pattern !== '') {
     const compiled = compileRegexp(pattern)
@@ -132,7 +132,7 @@ function validateArray(
   const size = value.length
   if (minItems !== undefined && size < minItems) {
     const message = `${path} in body should have at least ${minItems} items`
-    result.add({ name: path, code: 'other', message, value: size })
+    result.add({ name: path, code: 'tooFew', message, value: size, valid: minItems })
   }
   if (maxItems !== undefined && size > maxItems) {
     const message = `${path} in body should have at most ${maxItems} items`
@@ -178,7 +178,7 @@ function validateObject(
   const names = Object.keys(value)
   if (minProperties !== undefined && names.length < minProperties) {
     const message = `${path} in body should have at least ${minProperties} properties`
-    result.add({ name: path, code: 'other', message, value: names.length })
+    result.add({ name: path, code: 'tooFew', message, value: names.length, valid: minProperties })
   }
   if (maxProperties !== undefined && names.length > maxProperties) {
     const message = `${path} in body should have at most ${maxProperties} properties`

@@ -75,23 +75,25 @@ export function unknownOperationFields(patch: unknown): string[] {
 /** Returns the operations of a patch. Throws a 400 if it is not a list of operations. */
 export function checkOperations(patch: unknown, validation: FieldValidation): readonly Operation[] {
   // With field validation, upstream first decodes the patch into a different Go type, which changes the error messages.
-  const [prefix, list, item] =
-    validation === 'Ignore'
-      ? ['', 'jsonpatch.Patch', 'jsonpatch.Operation']
-      : ['error decoding patch: ', '[]handlers.jsonPatchOp', 'handlers.jsonPatchOp']
+  const [prefix, list] =
+    validation === 'Ignore' ? ['', 'jsonpatch.Patch'] : ['error decoding patch: ', '[]handlers.jsonPatchOp']
   const mismatch = (value: unknown, where: string): never => {
-    throw newBadRequest(`${prefix}json: cannot unmarshal ${jsonKind(value)} into Go ${where}`)
+    throw newBadRequest(`${prefix}json: cannot unmarshal ${jsonKind(value)} into ${where}`)
   }
   if (patch === null) return []
-  if (!Array.isArray(patch)) return mismatch(patch, `value of type ${list}`)
-  for (const operation of patch as unknown[]) {
+  if (!Array.isArray(patch)) return mismatch(patch, `Go value of type ${list}`)
+  for (const [i, operation] of (patch as unknown[]).entries()) {
     if (operation === null) continue
-    if (!isJsonObject(operation)) return mismatch(operation, `value of type ${item}`)
+    if (!isJsonObject(operation)) {
+      const item =
+        validation === 'Ignore' ? `Patch.${i} of type jsonpatch.Operation` : 'Go value of type handlers.jsonPatchOp'
+      return mismatch(operation, item)
+    }
     if (validation === 'Ignore') continue
     for (const field of ['op', 'path', 'from']) {
       const value = operation[field]
       if (value !== undefined && value !== null && typeof value !== 'string') {
-        mismatch(value, `struct field jsonPatchOp.${field} of type string`)
+        mismatch(value, `Go struct field jsonPatchOp.${field} of type string`)
       }
     }
   }

@@ -9,6 +9,7 @@ import type { ApiResource, Conversion, KindRecord } from './kind.ts'
 import { printerOf } from './printer-of.ts'
 import { strategyOf } from './strategy-of.ts'
 import { groupVersion } from '../resources/group-version.ts'
+import type { FeatureName } from '@freshread/core'
 
 const data = resourceLists as unknown as {
   readonly groups: readonly { readonly name: string; readonly versions: readonly { readonly version: string }[] }[]
@@ -24,16 +25,29 @@ export const builtInGroups: readonly { readonly name: string; readonly versions:
 const pathOf = (group: string, version: string): string =>
   group === '' ? `/api/${version}` : `/apis/${group}/${version}`
 
-let builtIn: readonly Resource[] | undefined
+/** The resources of the built-in kinds, by the feature gates whose defaults they apply. */
+const builtIn = new Map<string, readonly Resource[]>()
 
 /**
  * Returns the {@link Resource} of every built-in kind, in discovery order. Kinds that are missing from the package's
  * `data/` folder come last. The result is cached, and all servers in the process share it.
  *
  * @param kinds kind records to use instead of the built-in ones, in which case the result is not cached
+ * @param enabled whether a feature gate is on. By default, none is
  */
-export function builtInResources(kinds?: readonly KindRecord[]): readonly Resource[] {
-  return kinds === undefined ? (builtIn ??= createResources(builtInKinds)) : createResources(kinds)
+export function builtInResources(
+  kinds?: readonly KindRecord[],
+  enabled: (gate: FeatureName) => boolean = () => false,
+): readonly Resource[] {
+  const all = kinds ?? builtInKinds
+  const gates = all.flatMap(({ defaultsGate }) => (defaultsGate && enabled(defaultsGate) ? [defaultsGate] : []))
+  const create = (): Resource[] =>
+    createResources(all.map((kind) => (gates.includes(kind.defaultsGate!) ? kind : withoutGatedDefaults(kind))))
+  return kinds === undefined ? builtIn.getOrInsertComputed(gates.join(), create) : create()
+}
+
+function withoutGatedDefaults({ withGatedDefaults: _gated, ...kind }: KindRecord): KindRecord {
+  return kind
 }
 
 function createResources(kinds: readonly KindRecord[]): Resource[] {

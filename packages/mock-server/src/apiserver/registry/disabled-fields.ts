@@ -1,7 +1,44 @@
-import { fieldsAt, isSet, listAt, type Fields } from '../resources/fields.ts'
+import { fieldsAt, type Fields } from '../resources/fields.ts'
+import { dropGatedFields, findFields, type GatedFields } from './gated-fields.ts'
 
-const CONTAINERS = ['containers', 'initContainers', 'ephemeralContainers']
-const CONTAINER_STATUSES = ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses']
+const CONTAINERS = 'containers|initContainers|ephemeralContainers'
+const PROBES = `${CONTAINERS}.livenessProbe|readinessProbe|startupProbe`
+
+/** The paths of a pod spec's HTTP probes and hooks. */
+export const HTTP_ACTIONS: readonly string[] = [
+  `${PROBES}.httpGet`,
+  `${CONTAINERS}.lifecycle.postStart|preStop.httpGet`,
+]
+
+/** The gated fields of a pod spec (`pkg/api/pod/util.go: dropDisabledFields`). */
+const POD_SPEC: GatedFields = {
+  AtomicWriteVolumeUserFields: [
+    'volumes.secret|configMap|downwardAPI|projected.defaultUser',
+    'volumes.secret|configMap|downwardAPI.items.user',
+    'volumes.projected.sources.*.user',
+    'volumes.projected.sources.*.items.user',
+  ],
+  CgroupNamespacesSupport: [`${CONTAINERS}.hostCgroupNamespace`],
+  CgroupOptions: [`${CONTAINERS}.securityContext.cgroupOptions`],
+  ContainerStopSignals: [`${CONTAINERS}.lifecycle.stopSignal`],
+  EmptyDirVolumeMode: ['volumes.emptyDir.mode'],
+  EvictionRequestAPI: ['evictionResponders'],
+  GenericWorkload: ['schedulingGroup'],
+  GRPCContainerProbeTLS: [`${PROBES}.grpc.mode`],
+  H2CContainerProbe: HTTP_ACTIONS.map((path) => `${path}.protocol`),
+  VolumeBindMountOptions: [`${CONTAINERS}.volumeMounts.bindMountOptions`],
+}
+
+/** The gated fields of a pod's status (`dropDisabledPodStatusFields`). */
+export const POD_STATUS: GatedFields = {
+  CSIVolumeHealth: ['volumeStatuses'],
+  DRANodeAllocatableResources: ['extraNodeAllocatableResources'],
+  ImageVolumeWithDigest: [
+    'containerStatuses|initContainerStatuses|ephemeralContainerStatuses.volumeMounts.volumeStatus',
+  ],
+}
+
+const LIFECYCLES = [`${CONTAINERS}.lifecycle`]
 
 const INIT_CONTAINER_ANNOTATION = /^pod\.(?:alpha|beta)\.kubernetes\.io\/init-container(?:s|-statuses)$/
 
@@ -20,61 +57,28 @@ export function dropInitContainerAnnotations(pod: object | undefined): void {
   else metadata['annotations'] = Object.fromEntries(kept)
 }
 
-/** Removes the fields of disabled features from the pod spec at `path` (`pkg/api/pod/util.go: dropDisabledFields`). */
-export function dropDisabledPodFields(object: object, path: readonly string[]): void {
-  const at = (names: readonly string[]): Fields | undefined =>
-    names.reduce<Fields | undefined>((parent, name) => fieldsAt(parent, name), object as Fields)
-  dropInitContainerAnnotations(at(path.slice(0, -1)))
-  const spec = at(path)
-  if (spec === undefined) return
-  delete spec['evictionResponders']
-  delete spec['schedulingGroup']
-  for (const volume of listAt(spec, 'volumes')) {
-    delete fieldsAt(volume, 'emptyDir')?.['mode']
-    dropFileOwners(volume)
-  }
-  for (const list of CONTAINERS) for (const container of listAt(spec, list)) dropDisabledContainerFields(container)
+/** Returns the object at a path of field names. */
+export function fieldsAtPath(object: object | undefined, path: readonly string[]): Fields | undefined {
+  return path.reduce<Fields | undefined>((parent, name) => fieldsAt(parent, name), object as Fields | undefined)
 }
 
-function dropDisabledContainerFields(container: Fields): void {
-  for (const mount of listAt(container, 'volumeMounts')) delete mount['bindMountOptions']
-  for (const name of ['livenessProbe', 'readinessProbe', 'startupProbe']) {
-    const probe = fieldsAt(container, name)
-    if (probe === undefined) continue
-    delete fieldsAt(probe, 'httpGet')?.['protocol']
-    delete fieldsAt(probe, 'grpc')?.['mode']
+/** Removes the fields of disabled features from the pod spec at `path`. `current` is the stored object, on an update. */
+export function dropDisabledPodFields(
+  object: object,
+  current: object | undefined,
+  path: readonly string[],
+  enabled: (gate: string) => boolean,
+): void {
+  dropInitContainerAnnotations(fieldsAtPath(object, path.slice(0, -1)))
+  const [spec, stored] = [fieldsAtPath(object, path), fieldsAtPath(current, path)]
+  if (spec === undefined || spec === stored) return
+  const withSignal = findFields(spec, LIFECYCLES).filter(
+    ([container]) => fieldsAt(container, 'lifecycle')!['stopSignal'] != null,
+  )
+  dropGatedFields(POD_SPEC, spec, stored, enabled)
+  for (const [container] of withSignal) {
+    if (Object.keys(fieldsAt(container, 'lifecycle')!).length === 0) delete container['lifecycle']
   }
-  const lifecycle = fieldsAt(container, 'lifecycle')
-  if (lifecycle === undefined) return
-  for (const name of ['postStart', 'preStop']) delete fieldsAt(fieldsAt(lifecycle, name), 'httpGet')?.['protocol']
-  if (!isSet(lifecycle, 'stopSignal')) return
-  delete lifecycle['stopSignal']
-  if (Object.keys(lifecycle).length === 0) delete container['lifecycle']
-}
-
-/** Drops `defaultUser` and `user`, which set the owner of a volume's files, because their feature gate is disabled. */
-function dropFileOwners(volume: Fields): void {
-  const projected = fieldsAt(volume, 'projected')
-  const sources = ['secret', 'configMap', 'downwardAPI'].map((name) => fieldsAt(volume, name))
-  for (const source of [...sources, projected]) {
-    delete source?.['defaultUser']
-    for (const item of listAt(source, 'items')) delete item['user']
-  }
-  for (const source of listAt(projected, 'sources')) {
-    for (const projection of Object.values(source) as Fields[]) {
-      delete projection['user']
-      for (const item of listAt(projection, 'items')) delete item['user']
-    }
-  }
-}
-
-/** Removes the fields of disabled features from a pod's status (`dropDisabledPodStatusFields`). */
-export function dropDisabledPodStatusFields(status: Fields): void {
-  delete status['nodeAllocatableResourceClaimStatuses']
-  delete status['volumeHealth']
-  for (const list of CONTAINER_STATUSES) {
-    for (const container of listAt(status, list)) {
-      for (const mount of listAt(container, 'volumeMounts')) delete mount['volumeStatus']
-    }
-  }
+  // Without the gate NetworkIsolatedPods, validation rejects the other values.
+  if (spec['podNetwork'] === 'Default' && stored?.['podNetwork'] == null) delete spec['podNetwork']
 }

@@ -1,4 +1,4 @@
-import type { KubeObject } from '@freshread/core'
+import type { FeatureName, KubeObject } from '@freshread/core'
 import type { FieldError } from '@freshread/core/apiserver'
 import type { TableColumn, TablePrinter } from '../resources/resource.ts'
 import type { Strategy } from '../resources/strategy.ts'
@@ -6,6 +6,7 @@ import type { SchemaNode } from '../../lib/schema/schema-node.ts'
 import type { CellMaker } from './tables/cell-parts.ts'
 import type { View } from '../printers/view.ts'
 import type { Defaulters } from './defaults/defaulter.ts'
+import type { GatedFields } from './gated-fields.ts'
 
 /**
  * The behavior of one built-in kind, beyond the discovery data and schemas in the package's `data/` folder. Generic
@@ -30,6 +31,10 @@ export interface KindRecord extends Strategy {
    * the server's `--allow-privileged` setting.
    */
   readonly podSpec?: readonly string[]
+  /** The fields that writes drop while their feature gate is off, other than those of the pod spec. */
+  readonly gatedFields?: GatedFields
+  /** The feature gate without which `withGatedDefaults` does not run. */
+  readonly defaultsGate?: FeatureName
   /** How objects are printed as a Table. By default, the Table shows name and age. */
   readonly table?: KindTable
   /** The prefix of the kind's storage keys below `/registry`. Defaults to the resource name. */

@@ -1,19 +1,20 @@
 import { emptyObjectOf } from '../../lib/go/zero-value.ts'
 import { ensureFields, type Fields } from '../resources/fields.ts'
-import type { Strategy } from '../resources/strategy.ts'
+import type { Strategy, StrategyContext } from '../resources/strategy.ts'
 import type { SchemaNode } from '../../lib/schema/schema-node.ts'
 import { isMain } from './common.ts'
 import { applyDefaults } from './defaults/apply-defaults.ts'
-import { dropDisabledPodFields } from './disabled-fields.ts'
+import { dropDisabledPodFields, fieldsAtPath } from './disabled-fields.ts'
 import type { KindRecord } from './kind.ts'
-import { withCapabilities } from './validation/capabilities.ts'
+import { withCapabilities } from '../../lib/validation/capabilities.ts'
+import { dropGatedFields } from './gated-fields.ts'
 
 /** Builds the strategy for one version of a kind, from the kind's record and that version's schema. */
 export function strategyOf(kind: KindRecord, schema: SchemaNode | undefined): Strategy {
   const validated = { ...kind, ...withRequiredFields(kind) }
   return {
     ...validated,
-    ...(kind.podSpec !== undefined && withPodCapabilities(validated)),
+    ...withServerCapabilities(validated),
     ...withoutDisabledFields(kind),
     ...(kind.storedAsJson !== true && { canonicalize: nullifyEmptyLists }),
     ...(schema !== undefined && {
@@ -35,23 +36,32 @@ function withRequiredFields({ requiredFields, validate, validateUpdate }: KindRe
   }
 }
 
-function withPodCapabilities({ validate, validateUpdate }: Strategy): Partial<Strategy> {
+function withServerCapabilities({ podSpec, validate, validateUpdate }: KindRecord): Partial<Strategy> {
   return {
-    validate: (object, context) => withCapabilities(context, () => validate?.(object, context) ?? []),
-    validateUpdate: (object, current, context) =>
-      withCapabilities(context, () => validateUpdate?.(object, current, context) ?? []),
+    ...(validate && { validate: (object, context) => withCapabilities(context, () => validate(object, context)) }),
+    ...(validateUpdate && {
+      validateUpdate(object, current, context) {
+        const given = podSpec ? { ...context, storedPodSpec: fieldsAtPath(current, podSpec) } : context
+        return withCapabilities(given, () => validateUpdate(object, current, context))
+      },
+    }),
   }
 }
 
-function withoutDisabledFields({ podSpec, prepareForCreate, prepareForUpdate }: KindRecord): Partial<Strategy> {
-  if (podSpec === undefined) return {}
+function withoutDisabledFields(kind: KindRecord): Partial<Strategy> {
+  const { podSpec, gatedFields, prepareForCreate, prepareForUpdate } = kind
+  if (podSpec === undefined && gatedFields === undefined) return {}
+  const drop = (object: object, current: object | undefined, { enabled }: StrategyContext): void => {
+    if (podSpec !== undefined) dropDisabledPodFields(object, current, podSpec, enabled)
+    if (gatedFields !== undefined) dropGatedFields(gatedFields, object, current, enabled)
+  }
   return {
     prepareForCreate(object, context) {
-      dropDisabledPodFields(object, podSpec)
+      drop(object, undefined, context)
       return prepareForCreate?.(object, context)
     },
     prepareForUpdate(object, current, context) {
-      dropDisabledPodFields(object, podSpec)
+      drop(object, current, context)
       return prepareForUpdate?.(object, current, context)
     },
   }

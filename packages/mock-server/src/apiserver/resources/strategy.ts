@@ -17,6 +17,10 @@ export interface StrategyContext {
   readonly user: UserInfo
   /** Whether privileged containers are valid. Default true. */
   readonly allowPrivileged?: boolean | undefined
+  /** Whether a feature gate is on. */
+  readonly enabled: (gate: string) => boolean
+  /** The emulated Kubernetes minor version, such as 37. */
+  readonly emulatedMinor: number
   /** The subresource of the request, such as `status` or `scale`, or `''` for the object itself. */
   readonly subresource: string
   /** The request's verb. For an update, it is either `update` or `patch`. */
@@ -81,6 +85,11 @@ export interface Strategy {
   readonly defaultRequest?: (object: KubeObject, clock?: Clock, isComplete?: (field: string) => boolean) => void
   /** Applies the defaults that all versions share, after conversion to the storage version. */
   readonly setDefaults?: (object: KubeObject) => void
+  /**
+   * Returns the object with the defaults that a feature gate turns on, without mutating it. It also runs on each read
+   * from storage, because a server without that gate may have stored the object.
+   */
+  readonly withGatedDefaults?: (object: KubeObject) => KubeObject
   /** Resets the server-managed fields, such as status and generation, before a create. */
   readonly prepareForCreate?: (object: KubeObject, context: StrategyContext) => void | Promise<void>
   /**

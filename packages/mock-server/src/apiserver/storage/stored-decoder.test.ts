@@ -27,7 +27,7 @@ describe('storedObjectDecoder', () => {
       '',
       'podtemplates',
       '{"kind":"PodTemplate","apiVersion":"v99"}',
-      'no kind "PodTemplate" is registered for version "v99" in scheme "pkg/runtime/scheme.go:111"',
+      'no kind "PodTemplate" is registered for version "v99" in scheme "pkg/runtime/scheme.go:110"',
     ],
     [
       'batch',

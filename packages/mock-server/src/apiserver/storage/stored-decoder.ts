@@ -28,7 +28,10 @@ export function storedObjectDecoder(resource: Resource, registry: MutableRegistr
   const { storageKey, storageApiVersion, kind } = resource
   return (value) => {
     const { raw } = value
-    if (raw === undefined) return decodeRaw(resource, withMetadata(value.object))
+    if (raw === undefined) {
+      const stored = decodeRaw(resource, withMetadata(value.object))
+      return resource.strategy.withGatedDefaults?.(stored) ?? stored
+    }
     const read = currentVersion(
       isProtobuf(raw) ? decodeProtobuf(raw, { apiVersion: storageApiVersion, kind }) : parse(raw),
     )

@@ -90,5 +90,5 @@ export function defaulted(
   resource.strategy.defaultRequest?.(object, clock, isComplete)
   const stored = resource.toStorage(object)
   resource.strategy.setDefaults?.(stored)
-  return stored
+  return resource.strategy.withGatedDefaults?.(stored) ?? stored
 }

@@ -165,19 +165,24 @@ function listMeta(list: ListResult): ListMeta {
   }
 }
 
-/**
- * Returns the metadata for a list of a built-in kind, with `shardInfo` if the request has a shard selector. Tables,
- * partial metadata lists and custom resource lists lack that field (`apimachinery: meta/v1: ShardedListInterface`).
- */
+/** Returns the metadata for a list of a built-in kind, or of partial metadata. A Table's lacks `shardInfo`. */
 function typedListMeta(list: ListResult): ListMeta {
-  const { shardSelector } = list
-  return { ...listMeta(list), ...(shardSelector !== undefined && { shardInfo: { selector: shardSelector } }) }
+  return { ...listMeta(list), ...shardInfoOf(list) }
+}
+
+function shardInfoOf({ shardSelector }: ListResult): Pick<ListMeta, 'shardInfo'> {
+  return shardSelector === undefined ? {} : { shardInfo: { selector: shardSelector } }
 }
 
 /** Returns the metadata for a list of custom resources, which includes `continue` even if the token is empty. */
 function customListMeta(list: ListResult): ListMeta {
   const { continue: token, remainingItemCount, resourceVersion } = list
-  return { continue: token, ...(remainingItemCount !== undefined && { remainingItemCount }), resourceVersion }
+  return {
+    continue: token,
+    ...(remainingItemCount !== undefined && { remainingItemCount }),
+    resourceVersion,
+    ...shardInfoOf(list),
+  }
 }
 
 /**
@@ -244,7 +249,7 @@ export function respondList(
     return ok(context, 200, format, body, { bytes, trace })
   }
   if (convert?.kind === 'PartialObjectMetadataList' && format.mediaType === 'application/json' && !format.pretty) {
-    const { body, bytes } = partialListBody(list.items, resource, listMeta(list), convert.version, streamThreshold)
+    const { body, bytes } = partialListBody(list.items, resource, typedListMeta(list), convert.version, streamThreshold)
     return ok(context, 200, format, body, { bytes, trace })
   }
   if (convert?.kind === 'Table' && format.mediaType === 'application/json' && !format.pretty) {
@@ -263,7 +268,6 @@ function transformList(
   format: OutputFormat,
   now: number,
 ): unknown {
-  const metadata = listMeta(list)
   const shown = list.items.map((stored) => ({
     object: versionedObject(stored, resource),
     internal: internalObject(stored, resource),
@@ -278,12 +282,12 @@ function transformList(
     return {
       kind: 'PartialObjectMetadataList',
       apiVersion: `meta.k8s.io/${convert.version}`,
-      metadata,
+      metadata: typedListMeta(list),
       items: items.length === 0 ? null : items,
     }
   }
   if (convert)
-    return tableOf(shown, metadata, {
+    return tableOf(shown, listMeta(list), {
       resource,
       target: convert,
       includeObject: format.includeObject,

@@ -9,7 +9,7 @@ export function missingKind(text: string): DecodeError {
 /** The error for a kind that is not registered in the scheme. */
 export function notRegistered(kind: string, apiVersion: string): DecodeError {
   return new DecodeError(
-    `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
+    `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:110"`,
   )
 }
 

@@ -3,10 +3,16 @@ import { aggregateMessage } from '@freshread/core/apiserver'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { specOf } from '../../registry/common.ts'
 import { podTotal } from '../../registry/core/pod-total.ts'
-import { ensureFields, fieldsAt, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
+import { assign, ensureFields, fieldsAt, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { refusal, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
+import { annotationsOf } from '../../metadata/labels.ts'
 
 type Amounts = Readonly<Record<string, string>>
+
+interface Resources {
+  readonly requests: Amounts
+  readonly limits: Amounts
+}
 
 const ANNOTATION = 'kubernetes.io/limit-ranger'
 
@@ -24,11 +30,20 @@ export const limitRanger: AdmissionPlugin = {
 
 async function fillIn(write: AdmissionWrite): Promise<void> {
   for (const range of await rangesOf(write)) applyDefaults(write.object!, range)
+  if (write.current !== undefined) keepAnnotation(write, write.current)
+}
+
+/** The annotation describes the pod's creation, so the defaults of a resize are reported in the audit log instead. */
+function keepAnnotation({ scope, object }: AdmissionWrite, current: KubeObject): void {
+  const [now, before] = [annotationsOf(object!)[ANNOTATION], annotationsOf(current)[ANNOTATION]]
+  if (now === before) return
+  if (now) scope.audit?.annotate('limitranger.admission.k8s.io/limit-ranger', now)
+  assign(ensureFields(object!.metadata, 'annotations'), ANNOTATION, before)
 }
 
 async function enforce(write: AdmissionWrite): Promise<void> {
   for (const range of await rangesOf(write)) {
-    const texts = isClaim(write) ? claimErrors(write.object!, range) : podErrors(write.object!, range)
+    const texts = (isClaim(write) ? claimErrors : podErrors)(write.object!, write.current, range)
     if (texts.length > 0) throw refusal(write, aggregateMessage(texts))
   }
 }
@@ -79,40 +94,64 @@ function applyDefaults(pod: KubeObject, range: readonly Fields[]): void {
   ensureFields(pod.metadata, 'annotations')[ANNOTATION] = `LimitRanger plugin set: ${notes.join('; ')}`
 }
 
-function claimErrors(claim: KubeObject, range: readonly Fields[]): string[] {
-  const requests = mapAt(fieldsAt(specOf(claim), 'resources'), 'requests')
+function claimErrors(claim: KubeObject, current: KubeObject | undefined, range: readonly Fields[]): string[] {
+  const now = amountsOf(specOf(claim))
+  const before = current && amountsOf(specOf(current))
   const type = 'PersistentVolumeClaim'
+  const isKept = (name: string): boolean => name in now.requests && isSame(now.requests[name], before?.requests[name])
   return range
     .filter((limit) => limit['type'] === type)
     .flatMap((limit) => [
-      ...each(limit, 'min', (name, bound) => minimum(type, name, bound, requests, {})),
-      ...each(limit, 'max', (name, bound) => maximumRequest(type, name, bound, requests)),
+      ...each(limit, 'min', isKept, (name, bound) => minimum(type, name, bound, now.requests, {})),
+      ...each(limit, 'max', isKept, (name, bound) => maximumRequest(type, name, bound, now.requests)),
     ])
 }
 
-function podErrors(pod: KubeObject, range: readonly Fields[]): string[] {
-  const spec = specOf(pod)
+function podErrors(pod: KubeObject, current: KubeObject | undefined, range: readonly Fields[]): string[] {
+  const [spec, before] = [specOf(pod), current && specOf(current)]
+  const totalOf = (one: Fields): Resources => ({ requests: podTotal(one, 'requests'), limits: podTotal(one, 'limits') })
   return range.flatMap((limit) => {
-    const type = stringAt(limit, 'type')
-    if (type === 'Pod') return bounds(limit, type, podTotal(spec, 'requests'), podTotal(spec, 'limits'))
-    if (type !== 'Container') return []
-    return [...listAt(spec, 'containers'), ...listAt(spec, 'initContainers')].flatMap((container) => {
-      const resources = fieldsAt(container, 'resources')
-      return bounds(limit, type, mapAt(resources, 'requests'), mapAt(resources, 'limits'))
-    })
+    if (limit['type'] === 'Pod') return bounds(limit, totalOf(spec), before && totalOf(before))
+    if (limit['type'] !== 'Container') return []
+    return ['containers', 'initContainers'].flatMap((list) =>
+      listAt(spec, list).flatMap((container) => {
+        const old = listAt(before, list).find(({ name }) => name === container['name'])
+        return bounds(limit, amountsOf(container), old && amountsOf(old))
+      }),
+    )
   })
 }
 
-function bounds(limit: Fields, type: string, requests: Amounts, limits: Amounts): string[] {
+function amountsOf(owner: Fields): Resources {
+  const resources = fieldsAt(owner, 'resources')
+  return { requests: mapAt(resources, 'requests'), limits: mapAt(resources, 'limits') }
+}
+
+function bounds(limit: Fields, { requests, limits }: Resources, before: Resources | undefined): string[] {
+  const type = stringAt(limit, 'type')
+  const isKept = (name: string): boolean =>
+    before !== undefined && isSame(requests[name], before.requests[name]) && isSame(limits[name], before.limits[name])
   return [
-    ...each(limit, 'min', (name, bound) => minimum(type, name, bound, requests, limits)),
-    ...each(limit, 'max', (name, bound) => maximum(type, name, bound, requests, limits)),
-    ...each(limit, 'maxLimitRequestRatio', (name, bound) => ratio(type, name, bound, requests, limits)),
+    ...each(limit, 'min', isKept, (name, bound) => minimum(type, name, bound, requests, limits)),
+    ...each(limit, 'max', isKept, (name, bound) => maximum(type, name, bound, requests, limits)),
+    ...each(limit, 'maxLimitRequestRatio', isKept, (name, bound) => ratio(type, name, bound, requests, limits)),
   ]
 }
 
-function each(limit: Fields, field: string, check: (name: string, bound: string) => string | undefined): string[] {
-  return Object.entries(mapAt(limit, field)).flatMap(([name, bound]) => check(name, bound) ?? [])
+/** Checks each bound, except for the resources that an update keeps, which may be older than the LimitRange. */
+function each(
+  limit: Fields,
+  field: string,
+  isKept: (name: string) => boolean,
+  check: (name: string, bound: string) => string | undefined,
+): string[] {
+  return Object.entries(mapAt(limit, field)).flatMap(([name, bound]) =>
+    isKept(name) ? [] : (check(name, bound) ?? []),
+  )
+}
+
+function isSame(a: string | undefined, b: string | undefined): boolean {
+  return a === undefined || b === undefined ? a === b : compare(a, b) === 0
 }
 
 function compare(a: string, b: string): number {
@@ -148,8 +187,8 @@ function ratio(type: string, name: string, bound: string, requests: Amounts, lim
   const rule = `${name} max limit to request ratio per ${type} is ${bound}`
   if (request.nano === 0n) return `${rule}, but no request is specified or request is 0`
   if (limit.nano === 0n) return `${rule}, but no limit is specified or limit is 0`
-  const observed = Number(limit.milliValue) / Number(request.milliValue)
-  return observed > Number(Quantity.parse(bound).milliValue) / 1000
+  const observed = Number(limit.nano) / Number(request.nano)
+  return limit.nano * 10n ** 9n > request.nano * Quantity.parse(bound).nano
     ? `${rule}, but provided ratio is ${observed.toFixed(6)}`
     : undefined
 }

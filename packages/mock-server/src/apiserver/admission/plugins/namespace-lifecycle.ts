@@ -1,7 +1,9 @@
 import { StatusError, type KubeObject } from '@freshread/core'
-import { newForbidden, newNotFound } from '@freshread/core/apiserver'
+import { newForbidden, newInternalError, newNotFound } from '@freshread/core/apiserver'
 import { isNamespaces } from '../attributes.ts'
+import type { RequestScope, VerbHost } from '../../request/scope.ts'
 import { refusal, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
+import { uncheckedKeyOf } from '../../resources/storage-key.ts'
 
 const NAMESPACES = { group: '', resource: 'namespaces' } as const
 /** Namespaces that cannot be deleted. */
@@ -22,6 +24,9 @@ export const namespaceLifecycle: AdmissionPlugin = {
       return undefined
     }
     if (operation === 'DELETE' || scope.namespace === '' || !scope.resource.namespaced) return undefined
+    // Skip the check for access reviews, because a rejection would reveal whether the namespace exists.
+    if (scope.resource.group === 'authorization.k8s.io') return undefined
+    if (isLookupDelayed(scope.host)) return waitForCache(scope).then(() => admitCreate(write))
     // Read the namespace from storage only if the cache shows it as missing or terminating.
     const known = scope.host.admissionObjects.get('namespaces', scope.namespace)
     return known === undefined || isTerminating(known) ? admitCreate(write) : undefined
@@ -32,10 +37,24 @@ function isTerminating(namespace: KubeObject): boolean {
   return (namespace['status'] as { phase?: string } | undefined)?.phase === 'Terminating'
 }
 
+function isLookupDelayed({ enabled, registry, cacheBacklog }: VerbHost): boolean {
+  return enabled('ConsistentGetFromCache') && cacheBacklog(registry.preferred('', 'namespaces')!) !== undefined
+}
+
+/** Upstream gets the namespace if the cache has missed its creation or deletion. That get waits for the same cache. */
+async function waitForCache({ host, namespace, signal }: RequestScope): Promise<void> {
+  const resource = host.registry.preferred('', 'namespaces')!
+  const [storage, key] = [host.storageOf(resource), uncheckedKeyOf(resource, '', namespace)]
+  const cached = await storage.get(key, { resourceVersion: '0', ignoreNotFound: true, signal })
+  const known = host.admissionObjects.get('namespaces', namespace)
+  if (cached !== undefined && known !== undefined && isTerminating(cached.object) === isTerminating(known)) return
+  await storage.get(key, { ignoreNotFound: true, signal }).catch((error: unknown) => {
+    throw error instanceof StatusError ? newInternalError(error) : error
+  })
+}
+
 async function admitCreate(write: AdmissionWrite): Promise<void> {
-  const { namespace, resource, host } = write.scope
-  // Skip the check for access reviews, because a rejection would reveal whether the namespace exists.
-  if (resource.group === 'authorization.k8s.io') return
+  const { namespace, host } = write.scope
   const found = await host.lookup('', 'namespaces', '', namespace)
   if (found === undefined) throw newNotFound(NAMESPACES, namespace)
   if (!isTerminating(found)) return

@@ -24,7 +24,8 @@ const FEATURES: readonly (readonly [string, (spec: Fields, before: Fields) => bo
     (spec, before) =>
       listAt(before, 'volumes').some((volume, i) => {
         const [old, now] = [volume, listAt(spec, 'volumes')[i]].map((one) => fieldsAt(one, 'emptyDir'))
-        return stringAt(now, 'medium') === 'Memory' && stringAt(old, 'sizeLimit') !== stringAt(now, 'sizeLimit')
+        const isInMemory = [old, now].every((one) => stringAt(one, 'medium') === 'Memory')
+        return isInMemory && stringAt(old, 'sizeLimit') !== stringAt(now, 'sizeLimit')
       }),
   ],
 ]

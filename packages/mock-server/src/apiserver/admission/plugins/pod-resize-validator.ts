@@ -3,7 +3,7 @@ import { goQuote } from '@freshread/core/apiserver'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { specOf, statusOf } from '../../registry/common.ts'
 import { podTotal } from '../../registry/core/pod-total.ts'
-import { mapAt, stringAt } from '../../resources/fields.ts'
+import { fieldsAt, listAt, mapAt, semanticEqual, stringAt, type Fields } from '../../resources/fields.ts'
 import { labelsOf } from '../../metadata/labels.ts'
 import { refusal, type AdmissionPlugin } from '../plugin.ts'
 
@@ -26,6 +26,7 @@ export const podResizeValidator: AdmissionPlugin = {
       const text = `pod resize is only supported on linux nodes, node ${goQuote(name)} is ${goQuote(system)}`
       throw withCause(refusal(write, text), 'UnsupportedPlatform')
     }
+    if (semanticEqual(requestsOf(specOf(object)), requestsOf(specOf(current)))) return
     const allocatable = mapAt(statusOf(node), 'allocatable')
     const requests = podTotal(specOf(object), 'requests')
     const lacks = (['cpu', 'memory'] as const).flatMap((resource) => {
@@ -39,6 +40,12 @@ export const podResizeValidator: AdmissionPlugin = {
     const text = `node didn't have enough allocatable resources: ${lacks.join('; ')}`
     throw withCause(refusal(write, text), 'NodeCapacity')
   },
+}
+
+/** Returns the requests of a pod and of each of its containers. */
+function requestsOf(spec: Fields): unknown[] {
+  const owners = [spec, ...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')]
+  return owners.map((owner) => mapAt(fieldsAt(owner, 'resources'), 'requests'))
 }
 
 function withCause({ status }: StatusError, reason: string): StatusError {

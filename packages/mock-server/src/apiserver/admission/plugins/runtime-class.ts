@@ -13,7 +13,6 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { isPathSegmentName } from '../../../lib/validation/names.ts'
-import { givesEmpty } from '../../request/scope.ts'
 import { refusal, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
 
 /** Applies a RuntimeClass's overhead, node selector and tolerations to new pods (`plugin/pkg/admission/runtimeclass`). */
@@ -56,14 +55,13 @@ async function applyClass(write: AdmissionWrite): Promise<void> {
 /** Rejects a pod whose overhead differs from that of its RuntimeClass. */
 async function checkOverhead(write: AdmissionWrite): Promise<void> {
   const overhead = fieldsAt(await classOf(write), 'overhead')
-  if (overhead !== undefined) checkSame(write, overhead)
+  if (Object.keys(mapAt(overhead, 'podFixed')).length > 0) checkSame(write, overhead!)
   else if (givesOverhead(write))
     throw refusal(write, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead')
 }
 
-/** Whether the pod sets `spec.overhead`. An empty map counts as set. */
-function givesOverhead({ scope, object }: AdmissionWrite): boolean {
-  return isSet(specOf(object!), 'overhead') || givesEmpty(scope, 'spec.overhead')
+function givesOverhead({ object }: AdmissionWrite): boolean {
+  return Object.keys(mapAt(specOf(object!), 'overhead')).length > 0
 }
 
 function checkSame(write: AdmissionWrite, overhead: Fields): void {
@@ -72,10 +70,8 @@ function checkSame(write: AdmissionWrite, overhead: Fields): void {
 }
 
 async function classOf(write: AdmissionWrite): Promise<KubeObject | undefined> {
-  const spec = specOf(write.object!)
-  if (!isSet(spec, 'runtimeClassName')) return undefined
-  const name = stringAt(spec, 'runtimeClassName')
-  if (name === '') throw new Error('resource name may not be empty')
+  const name = stringAt(specOf(write.object!), 'runtimeClassName')
+  if (name === '') return undefined
   const problems = isPathSegmentName(name)
   if (problems.length > 0) throw new Error(`invalid resource name ${goQuote(name)}: [${problems.join(' ')}]`)
   const found = await write.scope.host.lookup('node.k8s.io', 'runtimeclasses', '', name)

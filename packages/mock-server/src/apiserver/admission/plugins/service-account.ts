@@ -5,6 +5,7 @@ import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/
 import type { Identifiers } from '../../resources/identifiers.ts'
 import { annotationsOf } from '../../metadata/labels.ts'
 import { refusal, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
+import { findFields } from '../../registry/gated-fields.ts'
 
 const DEFAULT = 'default'
 const MIRROR = 'kubernetes.io/config.mirror'
@@ -62,7 +63,9 @@ async function check(write: AdmissionWrite): Promise<void> {
   }
   const account = await accountOf(write)
   if (!/^(1|t|T|TRUE|true|True)$/.test(annotationsOf(account)[MOUNTABLE_SECRETS] ?? '')) return
-  const text = ephemeral ? ephemeralSecretError(spec, account) : secretError(spec, account)
+  const text =
+    secretError(spec, write.current && specOf(write.current), account) ??
+    (ephemeral ? undefined : pullSecretError(spec, account))
   if (text !== undefined) throw refusal(write, text)
 }
 
@@ -82,75 +85,45 @@ async function accountOf(write: AdmissionWrite): Promise<KubeObject> {
 function checkMirror(write: AdmissionWrite, spec: Fields): void {
   if (stringAt(spec, 'serviceAccountName') !== '')
     throw refusal(write, 'a mirror pod may not reference service accounts')
-  if (mentionsSecret(spec)) throw refusal(write, 'a mirror pod may not reference secrets')
+  if (secretsOf(spec).size > 0 || listAt(spec, 'imagePullSecrets').length > 0)
+    throw refusal(write, 'a mirror pod may not reference secrets')
   const tokens = listAt(spec, 'volumes').flatMap((volume) => listAt(fieldsAt(volume, 'projected'), 'sources'))
   if (tokens.some((source) => isSet(source, 'serviceAccountToken')))
     throw refusal(write, 'a mirror pod may not use ServiceAccountToken volume projections')
 }
 
-const SECRET_FIELDS: ReadonlySet<string> = new Set([
-  'secret',
-  'secretRef',
-  'secretKeyRef',
-  'imagePullSecrets',
-  'nodePublishSecretRef',
-])
+/** The fields in which a pod spec names a Secret, apart from `imagePullSecrets` (`pkg/api/pod: VisitPodSecretNames`). */
+const SECRET_NAMES = [
+  'containers|initContainers|ephemeralContainers.env.valueFrom.secretKeyRef.name',
+  'containers|initContainers|ephemeralContainers.envFrom.secretRef.name',
+  'volumes.secret|azureFile.secretName',
+  'volumes.projected.sources.secret.name',
+  'volumes.*.secretRef|nodePublishSecretRef.name',
+]
 
-/** Whether anything in a spec names a secret (`pkg/api/pod: VisitPodSecretNames`). */
-function mentionsSecret(value: unknown): boolean {
-  if (Array.isArray(value)) return value.some(mentionsSecret)
-  if (typeof value !== 'object' || value === null) return false
-  return Object.entries(value).some(([name, part]) => (SECRET_FIELDS.has(name) && part != null) || mentionsSecret(part))
+function secretsOf(spec: Fields | undefined): ReadonlySet<string> {
+  return new Set(findFields(spec, SECRET_NAMES).flatMap(([parent, name]) => stringAt(parent, name) || []))
 }
 
 const namesIn = (list: readonly Fields[]): ReadonlySet<string> => new Set(list.map((entry) => stringAt(entry, 'name')))
 
-function secretError(spec: Fields, account: KubeObject): string | undefined {
-  const [secrets, by] = [namesIn(listAt(account, 'secrets')), `because service account ${account.metadata.name}`]
-  for (const volume of listAt(spec, 'volumes')) {
-    const name = stringAt(fieldsAt(volume, 'secret'), 'secretName')
-    if (isSet(volume, 'secret') && !secrets.has(name))
-      return `volume with secret.secretName="${name}" is not allowed ${by} does not reference that secret`
-  }
-  const inContainers =
-    containerSecretError(listAt(spec, 'initContainers'), 'init container', secrets, by) ??
-    containerSecretError(listAt(spec, 'containers'), 'container', secrets, by)
-  if (inContainers !== undefined) return inContainers
+/** Returns an error message if a pod references a Secret that neither its ServiceAccount nor the stored pod does. */
+function secretError(spec: Fields, stored: Fields | undefined, account: KubeObject): string | undefined {
+  const refused = secretsOf(spec).difference(namesIn(listAt(account, 'secrets')).union(secretsOf(stored)))
+  if (refused.size === 0) return undefined
+  const names = [...refused]
+    .sort()
+    .map((name) => goQuote(name))
+    .join(' ')
+  return `pod references secrets [${names}] which are not allowed because service account ${account.metadata.name} does not reference them`
+}
+
+function pullSecretError(spec: Fields, account: KubeObject): string | undefined {
   const pullSecrets = namesIn(listAt(account, 'imagePullSecrets'))
-  const wanted = [...listAt(spec, 'imagePullSecrets')].map((secret) => stringAt(secret, 'name'))
+  const wanted = listAt(spec, 'imagePullSecrets').map((secret) => stringAt(secret, 'name'))
   const wrong = wanted.findIndex((name) => !pullSecrets.has(name))
   if (wrong < 0) return undefined
-  return `imagePullSecrets[${wrong}].name="${wanted[wrong]}" is not allowed ${by} does not reference that imagePullSecret`
-}
-
-function ephemeralSecretError(spec: Fields, account: KubeObject): string | undefined {
-  const by = `because service account ${account.metadata.name}`
-  const containers = listAt(spec, 'ephemeralContainers')
-  return containerSecretError(containers, 'ephemeral container', namesIn(listAt(account, 'secrets')), by)
-}
-
-/** Returns an error message for the first container that references a Secret not listed in the pod's ServiceAccount. */
-function containerSecretError(
-  containers: readonly Fields[],
-  what: string,
-  secrets: ReadonlySet<string>,
-  by: string,
-): string | undefined {
-  for (const container of containers) {
-    const refused = (how: string, name: string): string =>
-      `${what} ${stringAt(container, 'name')} with ${how} referencing secret.secretName="${name}" is not allowed ${by} does not reference that secret`
-    for (const variable of listAt(container, 'env')) {
-      const reference = fieldsAt(fieldsAt(variable, 'valueFrom'), 'secretKeyRef')
-      const name = stringAt(reference, 'name')
-      if (reference !== undefined && !secrets.has(name)) return refused(`envVar ${stringAt(variable, 'name')}`, name)
-    }
-    for (const source of listAt(container, 'envFrom')) {
-      const reference = fieldsAt(source, 'secretRef')
-      const name = stringAt(reference, 'name')
-      if (reference !== undefined && !secrets.has(name)) return refused('envFrom', name)
-    }
-  }
-  return undefined
+  return `imagePullSecrets[${wrong}].name="${wanted[wrong]}" is not allowed because service account ${account.metadata.name} does not reference that imagePullSecret`
 }
 
 /** The name of the volume that holds a pod's token, if it has one. */

@@ -161,9 +161,21 @@ function restrictedCapabilities({ spec }: CheckedPod, minor: number): Violation 
 }
 
 function hostNamespaces({ spec }: CheckedPod): Violation | undefined {
-  const used = ['hostNetwork', 'hostPID', 'hostIPC'].filter((name) => isTrueAt(spec, name))
-  if (used.length === 0) return undefined
-  return { reason: 'host namespaces', detail: used.map((name) => `${name}=true`).join(', ') }
+  const used = ['hostNetwork', 'hostPID', 'hostIPC']
+    .filter((name) => isTrueAt(spec, name))
+    .map((name) => `${name}=true`)
+  const inHostCgroup = containersOf(spec).filter((container) => isTrueAt(container, 'hostCgroupNamespace'))
+  if (inHostCgroup.length > 0) used.push(`${named(inHostCgroup)} must not set hostCgroupNamespace=true`)
+  return used.length === 0 ? undefined : { reason: 'host namespaces', detail: used.join(', ') }
+}
+
+function cgroupOptions({ spec }: CheckedPod): Violation | undefined {
+  const modeOf = (container: Fields): string =>
+    (fieldsAt(contextOf(container), 'cgroupOptions')?.['mountMode'] as string | undefined) ?? 'ReadOnly'
+  const bad = containersOf(spec).filter((container) => modeOf(container) !== 'ReadOnly')
+  if (bad.length === 0) return undefined
+  const detail = `${named(bad)} must not set securityContext.cgroupOptions.mountMode to ${quoted(sorted(bad.map(modeOf)))}`
+  return { reason: 'cgroupOptions', detail }
 }
 
 function volumesText(volumes: readonly Fields[]): string {
@@ -390,6 +402,7 @@ const baseline: readonly Check[] = [
 const restricted: readonly Check[] = [
   { id: 'allowPrivilegeEscalation', since: 8, run: allowPrivilegeEscalation },
   { id: 'restrictedCapabilities', since: 22, replaces: 'capabilities', run: restrictedCapabilities },
+  { id: 'cgroupOptions', since: 0, run: cgroupOptions },
   { id: 'restrictedProcMount', since: 35, replaces: 'procMount', run: anyProcMount },
   { id: 'restrictedVolumes', since: 0, replaces: 'hostPathVolumes', run: restrictedVolumes },
   { id: 'runAsNonRoot', since: 0, run: runAsNonRoot },

@@ -70,7 +70,7 @@ function checkTypes(response: Fields): void {
   }
 }
 
-const SCHEME = 'scheme "pkg/runtime/scheme.go:111"'
+const SCHEME = 'scheme "pkg/runtime/scheme.go:110"'
 
 /**
  * Throws if the returned AdmissionReview has a different `kind` or `apiVersion` from the one sent. Missing fields pass

@@ -1,7 +1,7 @@
 import { validFieldPath } from '../field-path.ts'
 import type { JsonSchemaProps, ValidationRule } from '../types.ts'
 import { maxRequestSizeBytes, type DeclType } from '../../../lib/cel/decl-type.ts'
-import type { Preexisting } from '../../../lib/cel/environment.ts'
+import { functionsMinorFor, type Preexisting } from '../../../lib/cel/environment.ts'
 import type { Program } from '../../../lib/cel/evaluator.ts'
 import { boolType, stringType } from '../../../lib/cel/types.ts'
 import { sameType } from '../../../lib/cel/unify.ts'
@@ -47,7 +47,7 @@ export function compileRules(
   return rules.map((rule) => {
     const optionalOldSelf = rule.optionalOldSelf === true
     const compileText = (text: string): CompiledText =>
-      compile({ text, isStored: preexisting.has(text), optionalOldSelf })
+      compile({ text, minor: functionsMinorFor(text, preexisting), optionalOldSelf })
     return compileRule(schema, rule, maxCardinality, compileText)
   })
 }

@@ -17,7 +17,7 @@ function compile(
 ): CompiledText {
   return cache.compilerFor(schemaDeclType(schema, false)!)({
     text,
-    isStored: false,
+    minor: 36,
     optionalOldSelf: false,
     ...options,
   })

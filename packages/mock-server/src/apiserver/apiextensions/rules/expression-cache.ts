@@ -1,7 +1,7 @@
 import { compileExpression } from '../../../lib/cel/compile.ts'
 import { estimateCost } from '../../../lib/cel/cost.ts'
 import { assignTypeNames, structTypes, type DeclType } from '../../../lib/cel/decl-type.ts'
-import { newExpressions, storedExpressions } from '../../../lib/cel/environment.ts'
+import { environmentOf } from '../../../lib/cel/environment.ts'
 import type { Program } from '../../../lib/cel/evaluator.ts'
 import { optionalType, typeText, type CelType } from '../../../lib/cel/types.ts'
 import { onceForEach } from '../../../lib/memoize.ts'
@@ -9,8 +9,8 @@ import { onceForEach } from '../../../lib/memoize.ts'
 /** Everything that the compiler reads, apart from the type of `self`. */
 export interface Expression {
   readonly text: string
-  /** Whether the expression is already stored, and may therefore use the newest functions. */
-  readonly isStored: boolean
+  /** The Kubernetes minor version whose functions the expression may use. */
+  readonly minor: number
   readonly optionalOldSelf: boolean
 }
 
@@ -93,8 +93,8 @@ function newTypeEntry(declType: DeclType): TypeEntry {
   return { self, structs: structTypes(self), expressions: new Map() }
 }
 
-function compile({ text, isStored, optionalOldSelf }: Expression, { self, structs }: TypeEntry): CompiledText {
-  const environment = isStored ? storedExpressions : newExpressions
+function compile({ text, minor, optionalOldSelf }: Expression, { self, structs }: TypeEntry): CompiledText {
+  const environment = environmentOf(minor)
   const variables = new Map([
     ['self', self.celType],
     ['oldSelf', optionalOldSelf ? optionalType(self.celType) : self.celType],

@@ -42,7 +42,7 @@ const sources: DiscoverySources = {
   signer: new TokenSigner(),
   registry,
   openApi: new OpenApi(registry),
-  version: versionInfo(),
+  version: versionInfo('1.38'),
   serverAddress: '127.0.0.1:6443',
   metrics: () => 'up 1\n',
   health: () => undefined,

@@ -18,22 +18,22 @@ export interface VersionInfo {
 /**
  * Returns the version of the kube-apiserver that the mock imitates.
  *
- * @param emulation the emulated version, such as `1.37`
+ * @param emulation the emulated version, such as `1.37`. As with `--emulated-version`, `gitVersion` does not follow it
  */
-export function versionInfo(emulation = '1.37'): VersionInfo {
-  const [emulationMajor = '1', emulationMinor = '37'] = emulation.split('.')
+export function versionInfo(emulation: string): VersionInfo {
+  const emulationMinor = Number(emulation.split('.')[1])
   return {
     major: '1',
-    minor: '37',
-    emulationMajor,
-    emulationMinor,
+    minor: '38',
+    emulationMajor: '1',
+    emulationMinor: String(emulationMinor),
     minCompatibilityMajor: '1',
-    minCompatibilityMinor: '36',
-    gitVersion: 'v1.37.2',
+    minCompatibilityMinor: String(emulationMinor - 1),
+    gitVersion: 'v1.38.0',
     gitCommit: '$Format:%H$',
     gitTreeState: '',
     buildDate: '1970-01-01T00:00:00Z',
-    goVersion: 'go1.26.8',
+    goVersion: 'go1.27.5',
     compiler: 'gc',
     platform: 'linux/amd64',
   }

@@ -2,14 +2,15 @@ import { StatusError, type KubeObject, type StoredObject } from '@freshread/core
 import {
   aggregateMessage,
   copyJSON,
-  type FieldError,
   goQuote,
   interpretGetError,
   interpretUpdateError,
   newBadRequest,
   newConflict,
+  newInvalid,
   notSupported,
   required,
+  type FieldError,
 } from '@freshread/core/apiserver'
 import { noteUpdate } from '../../patch/field-owners.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
@@ -24,6 +25,10 @@ import { admitPosted, validatePosted } from '../../admission/chain.ts'
 import { ensureNamespace } from '../verbs/object-meta.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { writeOptions } from '../verbs/write-options.ts'
+import { annotationsOf, labelsOf, validateAnnotations, validateLabels } from '../../metadata/labels.ts'
+import { validatePodAnnotations, validatePodAnnotationsUpdate } from '../../registry/validation/pod-annotations.ts'
+import { specOf } from '../../registry/common.ts'
+import { statusMetadata } from '../verbs/delete-object.ts'
 
 interface Binding extends KubeObject {
   readonly target?: { readonly kind?: string; readonly name?: string }
@@ -46,20 +51,25 @@ export async function createBinding(scope: RequestScope): Promise<VerbResult> {
   // Like upstream, throw a plain error rather than an Invalid status, so the client gets a 500 with the messages.
   if (errors.length > 0) throw new Error(aggregateMessage(errors.map((error) => error.message)))
   await validatePosted(scope, bindingScope.resource, binding, options.dryRun)
-  await assignPod(scope, name, binding, options.dryRun)
-  return createdStatus()
+  return createdStatus(statusMetadata(scope, await assignPod(scope, name, binding, options.dryRun)))
 }
 
-function validateBinding({ target = {} }: Binding): FieldError[] {
+function validateBinding(binding: Binding): FieldError[] {
+  const { target = {} } = binding
   const errors: FieldError[] = []
   if (target.kind !== undefined && target.kind !== '' && target.kind !== 'Node') {
     errors.push(notSupported('target.kind', target.kind, ['Node', '<empty>']))
   }
   const { name = '' } = target
-  return [...errors, ...(name === '' ? [required('target.name', '')] : checked('target.name', name, isDNSSubdomain))]
+  return [
+    ...errors,
+    ...(name === '' ? [required('target.name', '')] : checked('target.name', name, isDNSSubdomain)),
+    ...validateAnnotations('metadata.annotations', annotationsOf(binding)),
+    ...validateLabels('metadata.labels', labelsOf(binding)),
+  ]
 }
 
-async function assignPod(scope: RequestScope, name: string, binding: Binding, dryRun: boolean): Promise<void> {
+async function assignPod(scope: RequestScope, name: string, binding: Binding, dryRun: boolean): Promise<KubeObject> {
   const { host } = scope
   const pods = host.registry.find('', 'v1', 'pods')!
   const storage = host.storageOf(pods)
@@ -73,9 +83,10 @@ async function assignPod(scope: RequestScope, name: string, binding: Binding, dr
     }),
   }
   try {
-    const out = dryRun ? undefined : await storage.guaranteedUpdate(key, update)
-    if (out === undefined) await dryUpdate(storage, key, update)
-    else await host.afterWrite(pods, out.object, false)
+    if (dryRun) return await dryUpdate(storage, key, update)
+    const { object } = await storage.guaranteedUpdate(key, update)
+    await host.afterWrite(pods, object, false)
+    return object
   } catch (error) {
     const interpreted = interpretUpdateError(interpretGetError(error, pods, name), pods, name)
     if (interpreted instanceof StatusError) throw interpreted
@@ -98,13 +109,26 @@ function bound(pod: KubeObject, binding: Binding, now: string): KubeObject {
   if (spec.schedulingGates?.length) throw new Error(`pod ${metadata.name!} has non-empty .spec.schedulingGates`)
   spec.nodeName = binding.target!.name!
   const { annotations, labels } = binding.metadata
-  if (annotations !== undefined) metadata.annotations = { ...metadata.annotations, ...annotations }
+  if (annotations !== undefined) addAnnotations(pod, annotations)
   dropInitContainerAnnotations(pod)
   if (labels !== undefined) metadata.labels = { ...metadata.labels, ...labels }
   const status = (pod['status'] ??= {}) as { conditions?: Condition[]; nominatedNodeName?: string }
   delete status.nominatedNodeName
   setCondition(status, { type: 'PodScheduled', status: 'True' }, now)
   return pod
+}
+
+function addAnnotations(pod: KubeObject, added: Readonly<Record<string, string>>): void {
+  const before = annotationsOf(pod)
+  const all = (pod.metadata.annotations = { ...before, ...added })
+  const path = 'metadata.annotations'
+  const errors = [
+    ...validatePodAnnotationsUpdate(all, before),
+    ...validatePodAnnotations(path, all, specOf(pod)),
+    // Both sets of keys are valid, so only the total size can fail.
+    ...validateAnnotations(path, all),
+  ]
+  if (errors.length > 0) throw newInvalid({ group: '', kind: 'Binding' }, '', errors)
 }
 
 /** Sets a pod condition. `lastTransitionTime` changes only if the status does (`pkg/api/pod: UpdatePodCondition`). */

@@ -9,7 +9,7 @@ import { checkPreconditions } from '../verbs/before-delete.ts'
 import { setCondition } from './binding.ts'
 import { decodeRequestObject } from '../verbs/decode.ts'
 import { plainDeleteOptions, type DeleteOptions } from '../verbs/delete-options.ts'
-import { deleteFromStore, deletionMetadata } from '../verbs/delete-object.ts'
+import { deleteFromStore, statusMetadata } from '../verbs/delete-object.ts'
 import { noteUpdate } from '../../patch/field-owners.ts'
 import { admitPosted, validatePosted } from '../../admission/chain.ts'
 import { ensureNamespace } from '../verbs/object-meta.ts'
@@ -95,7 +95,7 @@ export async function createEviction(scope: RequestScope): Promise<VerbResult> {
     if (options.preconditions?.resourceVersion !== undefined) delete options.preconditions.resourceVersion
   }
   const { object } = await deleteFromStore(podScope, scope.name, options)
-  return createdStatus(deletionMetadata(scope, object))
+  return createdStatus(statusMetadata(scope, object))
 }
 
 /** Decodes an Eviction of `policy/v1` or `policy/v1beta1`, which have the same fields. */

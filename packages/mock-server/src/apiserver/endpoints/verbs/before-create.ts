@@ -1,7 +1,7 @@
 import type { KubeObject, ObjectMeta } from '@freshread/core'
 import { errorsOf, newInvalid, type FieldError } from '@freshread/core/apiserver'
 import type { StrategyContext } from '../../resources/strategy.ts'
-import { isDNSSubdomain, isPathSegmentName } from '../../../lib/validation/names.ts'
+import { isDNSSubdomain, isPathSegmentName, type Check } from '../../../lib/validation/names.ts'
 import { validateAdmission } from '../../admission/chain.ts'
 import { validateDecodedMetadata } from '../../admission/raw-fields.ts'
 import { confirmCreate } from './confirm-grant.ts'
@@ -15,6 +15,7 @@ import {
 } from '../../metadata/object-meta.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
+import { customMetaErrors, declarativeMetaErrors, isDeclarative } from '../../metadata/declared-errors.ts'
 
 /**
  * Prepares and validates a new object with its strategy, and then runs validating admission
@@ -51,7 +52,7 @@ export async function validateCreate(
       ...(strategy.metadataLast === true
         ? []
         : validateDecodedMetadata(scope, object, (meta) =>
-            validateObjectMeta(meta, resource.namespaced, strategy.validateName ?? isDNSSubdomain),
+            validateMeta(resource, meta, strategy.validateName ?? isDNSSubdomain),
           )),
       ...(isKubeKind(resource) ? validateKubeFinalizers(object.metadata) : []),
     ]),
@@ -67,8 +68,13 @@ export async function validateCreate(
  * Runs the generic metadata validation that follows each kind's own validation. It requires the name to be a valid URL
  * path segment.
  */
-function validateAsStored({ namespaced, strategy }: Resource, meta: ObjectMeta): FieldError[] {
-  if (strategy.metadataLast === true) return validateObjectMeta(meta, namespaced, isPathSegmentName)
+function validateAsStored(resource: Resource, meta: ObjectMeta): FieldError[] {
+  if (resource.strategy.metadataLast === true) return validateMeta(resource, meta, isPathSegmentName)
   // Validate only the name, because the rest of the metadata has already passed validation.
   return validateObjectName(meta, isPathSegmentName)
+}
+
+function validateMeta(resource: Resource, meta: ObjectMeta, checkName: Check): FieldError[] {
+  const errors = validateObjectMeta(meta, resource.namespaced, checkName)
+  return isDeclarative(resource) ? declarativeMetaErrors(errors) : customMetaErrors(errors)
 }

@@ -13,6 +13,7 @@ import {
 } from '../../metadata/object-meta.ts'
 import { addFindings, type RequestScope } from '../../request/scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
+import { customMetaErrors, declarativeMetaErrors, isDeclarative } from '../../metadata/declared-errors.ts'
 
 /**
  * Prepares an updated object for storage (`pkg/registry/rest/update.go: BeforeUpdate`). It restores the fields that an
@@ -59,14 +60,14 @@ export async function beforeUpdate(
     ...errorsOf(() => {
       const inMeta = validateObjectMeta(meta, resource.namespaced, isPathSegmentName)
       const isRight = inMeta.length === 0
+      const common = inMeta.concat(validateObjectMetaUpdate(meta, before, isRight))
       return [
-        ...inMeta,
-        ...validateObjectMetaUpdate(meta, before, isRight),
+        ...(isDeclarative(resource) ? declarativeMetaErrors(common) : common),
         // Upstream validates a custom resource's metadata update twice and reports each error twice, so do the same.
-        ...(resource.builtIn
+        ...(isDeclarative(resource)
           ? []
           : validateDecodedMetadata(scope, object, (decoded) =>
-              validateObjectMetaUpdate(decoded, before, isRight && decoded === meta),
+              customMetaErrors(validateObjectMetaUpdate(decoded, before, isRight && decoded === meta)),
             )),
         ...(isKubeKind(resource) ? validateKubeFinalizers(meta) : []),
       ]

@@ -120,8 +120,8 @@ function returnsDeletionVersion({ host }: RequestScope): boolean {
   return host.emulatedMinor >= 38
 }
 
-/** Returns the metadata of the Status that reports a successful delete or eviction of `object`. */
-export function deletionMetadata(scope: RequestScope, object: Deletion['object']): Status['metadata'] {
+/** Returns the metadata of the Status that reports a successful delete, eviction or binding of `object`. */
+export function statusMetadata(scope: RequestScope, object: Deletion['object']): Status['metadata'] {
   const { resourceVersion } = plainOf(object).metadata
   return resourceVersion && returnsDeletionVersion(scope) ? { resourceVersion } : {}
 }

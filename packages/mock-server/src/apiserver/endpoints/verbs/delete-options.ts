@@ -84,7 +84,7 @@ function fromBody(scope: RequestScope): WireDeleteOptions {
     if (kind !== 'DeleteOptions') {
       const apiVersion = gvk.version === '' ? 'meta.k8s.io/v1' : groupVersion({ group, version: gvk.version })
       throw newBadRequest(
-        `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
+        `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:110"`,
       )
     }
     const { object, error } = decodeGoType<WireDeleteOptions>(value ?? {}, TYPE, { mode: 'Ignore' })

@@ -1,5 +1,5 @@
 import { StoredObject, type KubeObject, type Status } from '@freshread/core'
-import { deleteFromStore, deletionMetadata, type Deletion } from './delete-object.ts'
+import { deleteFromStore, statusMetadata, type Deletion } from './delete-object.ts'
 import { deleteOptions, type DeleteOptions } from './delete-options.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { deleteInTwoSteps } from './two-step-deletion.ts'
@@ -37,7 +37,7 @@ function deletedStatus(scope: RequestScope, object: KubeObject): Status {
   return {
     kind: 'Status',
     apiVersion: 'v1',
-    metadata: deletionMetadata(scope, object),
+    metadata: statusMetadata(scope, object),
     status: 'Success',
     details: {
       ...(name !== undefined && { name }),

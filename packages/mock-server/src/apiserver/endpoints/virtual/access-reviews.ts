@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
-import { invalid, newBadRequest, newInvalid, type FieldError } from '@freshread/core/apiserver'
+import { declared, invalid, newBadRequest, newInvalid, type FieldError } from '@freshread/core/apiserver'
 import type { AuthorizationAttributes } from '../../../lib/auth/attributes.ts'
-import type { Fields } from '../../resources/fields.ts'
+import { fieldsAt, type Fields } from '../../resources/fields.ts'
 import type { UserInfo } from '../../../lib/auth/users.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { review, withStatus } from './review.ts'
@@ -74,6 +74,8 @@ async function evaluate(
 ): Promise<KubeObject> {
   const { allowed, reason } = await scope.host.authorizer.authorize(attributesOf(user, spec))
   const evaluationError = selectorErrors(spec.resourceAttributes)
+  // These options need the gate ConditionalAuthorization, which is off.
+  delete fieldsAt(object, 'spec')?.['authorizationOptions']
   return withStatus(object, {
     allowed,
     ...(reason !== '' && { reason }),
@@ -104,20 +106,18 @@ function validateLocal(
   }
   if (nonResourceAttributes !== undefined) {
     const field = 'spec.nonResourceAttributes'
-    errors.push(invalid(field, internalPath(nonResourceAttributes), 'disallowed on this kind of request'))
+    errors.push(invalid(field, nonResourceAttributes, 'disallowed on this kind of request'))
   }
   return errors
 }
 
-/** Returns `nonResourceAttributes` as upstream prints them in an error, with Go field names instead of JSON names. */
-function internalPath({ path = '', verb = '' }: NonNullable<AccessReviewSpec['nonResourceAttributes']>): unknown {
-  return { Path: path, Verb: verb }
-}
-
 function validateAttributes({ resourceAttributes, nonResourceAttributes: path }: AccessReviewSpec): FieldError[] {
   if ((resourceAttributes === undefined) !== (path === undefined)) return []
-  const shown = path === undefined ? null : internalPath(path)
-  return [invalid('spec', shown, 'exactly one of nonResourceAttributes or resourceAttributes must be specified')]
+  const [given, count] =
+    path === undefined ? ['', 'one'] : ['{resourceAttributes, nonResourceAttributes}', 'exactly one']
+  return [
+    declared(invalid('spec', given, `must specify ${count} of: \`resourceAttributes\`, \`nonResourceAttributes\``)),
+  ]
 }
 
 function validateMetadata(object: KubeObject, namespace: string): FieldError[] {

@@ -25,6 +25,7 @@ import { collisionCount, counts, notAbove } from '../validation/status.ts'
 import { keepMeta, resetStatus, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning, templateWarnings, validateSelectorAndTemplate } from '../workload.ts'
+import { validateDelegation, validateDelegationUpdate } from '../validation/scheduling-annotations.ts'
 
 const ERROR_NAMES = { emptySelector: 'deployment', kind: 'ReplicaSet' }
 
@@ -33,6 +34,7 @@ export const deployment: KindRecord = {
   group: 'apps',
   resource: 'deployments',
   podSpec: ['spec', 'template', 'spec'],
+  gatedFields: { WorkloadWithDeployment: ['spec.scheduling'] },
   countsReplicas: true,
   resetFields: { status: [['spec'], ['metadata', 'labels']] },
   defaults: {
@@ -69,11 +71,13 @@ export const deployment: KindRecord = {
     const annotations = (of: KubeObject): unknown => of.metadata.annotations ?? {}
     return specChanged(object, current) || !semanticEqual(annotations(object), annotations(current))
   },
-  validate: (object) => validateSpec(object),
+  validate: (object) => [...validateSpec(object), ...validateDelegation('metadata', object)],
   validateUpdate(object, current, context) {
-    if (context.subresource === 'status') return validateStatus(object, current)
+    const delegation = validateDelegationUpdate(object, current)
+    if (context.subresource === 'status') return [...delegation, ...validateStatus(object, current)]
     return [
       ...validateSpec(object, current),
+      ...delegation,
       ...immutable('spec.selector', specOf(object)['selector'], specOf(current)['selector']),
     ]
   },

@@ -9,6 +9,7 @@ import { counts, notAbove } from '../validation/status.ts'
 import { resetStatus, specChanged, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning, templateWarnings, validateSelectorAndTemplate } from '../workload.ts'
+import { validateDelegation, validateDelegationUpdate } from '../validation/scheduling-annotations.ts'
 
 // `emptySelector` is "deployment" on purpose: upstream uses that word in the error for a ReplicaSet's empty selector.
 const ERROR_NAMES = { emptySelector: 'deployment', kind: 'ReplicaSet' }
@@ -25,10 +26,12 @@ export const replicaSet: KindRecord = {
   table: { cells: replicaCells((set) => formatLabelSelector(set.at('spec', 'selector'))) },
   prepareForCreate: resetStatus('api.apps.v1.ReplicaSetStatus'),
   generation: specChanged,
-  validate: (object) => validateSpec(object),
+  validate: (object) => [...validateSpec(object), ...validateDelegation('metadata', object)],
   validateUpdate(object, current, context) {
-    if (context.subresource === 'status') return validateReplicaStatus(object)
+    const delegation = validateDelegationUpdate(object, current)
+    if (context.subresource === 'status') return [...delegation, ...validateReplicaStatus(object)]
     return [
+      ...delegation,
       ...validateSpec(object, current),
       ...immutable('spec.selector', specOf(object)['selector'], specOf(current)['selector']),
     ]

@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import { invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
+import { declared, invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
 import {
   defaultTo,
   defaultZero,
@@ -13,8 +13,7 @@ import {
 } from '../../resources/fields.ts'
 import { ageOf, containerCells, nameOf } from '../tables/cell-parts.ts'
 import {
-  immutable,
-  immutableInternal,
+  declaredImmutable,
   intOrPercent,
   intOrPercentValue,
   nonNegative,
@@ -77,9 +76,9 @@ export const statefulSet: KindRecord = {
     }
   },
   generation: specChanged,
-  validate(object) {
+  validate(object, context) {
     const spec = specOf(object)
-    const errors = validateSpec(object)
+    const errors = validateSpec(object, context.enabled('StatefulSetRecreateStrategy'))
     listAt(spec, 'volumeClaimTemplates').forEach((claim, i) => {
       errors.push(...validateClaimSpec(`spec.volumeClaimTemplates[${i}].spec`, fieldsAt(claim, 'spec') ?? {}))
     })
@@ -90,12 +89,12 @@ export const statefulSet: KindRecord = {
   validateUpdate(object, current, context) {
     if (context.subresource === 'status') return validateStatus(object, current)
     const [spec, before] = [specOf(object), specOf(current)]
-    const claims = ['spec.volumeClaimTemplates', '[]core.PersistentVolumeClaim'] as const
+    const wasRecreate = fieldsAt(before, 'updateStrategy')?.['type'] === 'Recreate'
     return [
-      ...validateSpec(object),
-      ...immutable('spec.selector', spec['selector'], before['selector']),
-      ...immutableInternal(...claims, untypedClaims(spec), untypedClaims(before)),
-      ...IMMUTABLE_FIELDS.flatMap((name) => immutable(`spec.${name}`, spec[name], before[name])),
+      ...validateSpec(object, wasRecreate || context.enabled('StatefulSetRecreateStrategy')),
+      ...declaredImmutable('spec.selector', spec['selector'], before['selector']),
+      ...declaredImmutable('spec.volumeClaimTemplates', untypedClaims(spec), untypedClaims(before)),
+      ...IMMUTABLE_FIELDS.flatMap((name) => declaredImmutable(`spec.${name}`, spec[name], before[name])),
     ]
   },
   warnings(object, current) {
@@ -115,14 +114,14 @@ function untypedClaims(spec: Fields): readonly Fields[] | null {
   return claims.length === 0 ? null : claims.map(({ kind: _kind, apiVersion: _version, ...claim }) => claim)
 }
 
-function validateSpec(object: KubeObject): FieldError[] {
+function validateSpec(object: KubeObject, allowsRecreate: boolean): FieldError[] {
   const spec = specOf(object)
   const errors: FieldError[] = []
   const policy = stringAt(spec, 'podManagementPolicy')
   if (policy !== 'OrderedReady' && policy !== 'Parallel') {
     errors.push(invalid('spec.podManagementPolicy', policy, "must be 'OrderedReady' or 'Parallel'"))
   }
-  errors.push(...validateStrategy(fieldsAt(spec, 'updateStrategy') ?? {}))
+  errors.push(...validateStrategy(fieldsAt(spec, 'updateStrategy') ?? {}, allowsRecreate))
   const retention = fieldsAt(spec, 'persistentVolumeClaimRetentionPolicy')
   for (const name of ['whenDeleted', 'whenScaled']) {
     const value = stringAt(retention, name)
@@ -133,7 +132,7 @@ function validateSpec(object: KubeObject): FieldError[] {
   errors.push(...nonNegative('spec.minReadySeconds', numberAt(spec, 'minReadySeconds')))
   errors.push(...nonNegative('spec.ordinals.start', numberAt(fieldsAt(spec, 'ordinals'), 'start')))
   const selector = fieldsAt(spec, 'selector')
-  if (selector === undefined) errors.push(required('spec.selector', ''))
+  if (selector === undefined) errors.push(declared(required('spec.selector', '')))
   else {
     const wrong = validateLabelSelector('spec.selector', selector)
     if (wrong.length > 0) return [...errors, ...wrong, invalid('spec.selector', selector, '')]
@@ -167,10 +166,12 @@ function withClaims(spec: Fields): Fields {
   return { ...template, spec: podSpec }
 }
 
-function validateStrategy(strategy: Fields): FieldError[] {
+function validateStrategy(strategy: Fields, allowsRecreate: boolean): FieldError[] {
   const path = 'spec.updateStrategy'
   const rolling = fieldsAt(strategy, 'rollingUpdate')
-  switch (stringAt(strategy, 'type')) {
+  const type = stringAt(strategy, 'type')
+  // Like `OnDelete`, `Recreate` has no parameters.
+  switch (type === 'Recreate' && allowsRecreate ? 'OnDelete' : type) {
     case '':
       return [required(path, '')]
     case 'OnDelete':
@@ -190,7 +191,8 @@ function validateStrategy(strategy: Fields): FieldError[] {
     }
     default: {
       const shown = { Type: strategy['type'], RollingUpdate: rolling === undefined ? null : internalRolling(rolling) }
-      return [invalid(path, shown, "must be 'RollingUpdate' or 'OnDelete'")]
+      const types = allowsRecreate ? "'RollingUpdate', 'OnDelete', or 'Recreate'" : "'RollingUpdate' or 'OnDelete'"
+      return [invalid(path, shown, `must be ${types}`)]
     }
   }
 }

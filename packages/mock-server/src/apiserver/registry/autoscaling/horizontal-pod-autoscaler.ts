@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import { forbidden, invalid, notSupported, required, type FieldError, declared } from '@freshread/core/apiserver'
+import { declared, forbidden, invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import {
   defaultTo,
@@ -108,7 +108,12 @@ function validateTarget(spec: Fields, before: Fields | undefined): FieldError[] 
   const ref = fieldsAt(spec, 'scaleTargetRef') ?? {}
   const old = fieldsAt(before, 'scaleTargetRef')
   const same = old !== undefined && ['apiVersion', 'kind'].every((name) => stringAt(old, name) === stringAt(ref, name))
-  return validateReference('spec.scaleTargetRef', ref, same || stringAt(ref, 'kind') === 'ReplicationController')
+  const errors = validateReference(
+    'spec.scaleTargetRef',
+    ref,
+    same || stringAt(ref, 'kind') === 'ReplicationController',
+  )
+  return errors.map((error) => (error.type === 'FieldValueRequired' ? declared(error) : error))
 }
 
 function validateReference(path: string, ref: Fields, anyGroup: boolean): FieldError[] {

@@ -18,9 +18,11 @@ import { formatLabelSelector } from '../tables/selectors.ts'
 import { nonNegative, oneOf } from '../validation/common.ts'
 import { cronError } from '../validation/cron.ts'
 import { resetStatus, specChanged, specOf } from '../common.ts'
-import { jobWarnings, validateJobSpec } from './job.ts'
+import { GATED_JOB_FIELDS, jobWarnings, validateJobSpec } from './job.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning } from '../workload.ts'
+import { validateDelegation } from '../validation/scheduling-annotations.ts'
+import { gatedFieldsAt } from '../gated-fields.ts'
 
 /**
  * The maximum length of a CronJob's name. The controller appends 11 characters to name each Job, and a Job's name is
@@ -28,18 +30,12 @@ import { podNameWarning } from '../workload.ts'
  */
 const MAX_NAME_LENGTH = 52
 
-const reset = resetStatus('api.batch.v1.CronJobStatus')
-
-/** Drops the Job template's `scheduling` field, whose feature gate is disabled. */
-function dropScheduling(object: KubeObject): void {
-  delete fieldsAt(fieldsAt(specOf(object), 'jobTemplate'), 'spec')?.['scheduling']
-}
-
 /** CronJobs (`pkg/registry/batch/cronjob/strategy.go`). */
 export const cronJob: KindRecord = {
   group: 'batch',
   resource: 'cronjobs',
   podSpec: ['spec', 'jobTemplate', 'spec', 'template', 'spec'],
+  gatedFields: gatedFieldsAt('spec.jobTemplate.spec', GATED_JOB_FIELDS),
   defaults: {
     'api.batch.v1.CronJob': (object) => {
       const spec = ensureFields(object, 'spec')
@@ -66,11 +62,7 @@ export const cronJob: KindRecord = {
       ]
     },
   },
-  prepareForCreate(object) {
-    reset(object)
-    dropScheduling(object)
-  },
-  prepareForUpdate: dropScheduling,
+  prepareForCreate: resetStatus('api.batch.v1.CronJobStatus'),
   generation: specChanged,
   validate(object) {
     const { name = '' } = object.metadata
@@ -118,6 +110,8 @@ function validateSpec(object: KubeObject, current: KubeObject | undefined): Fiel
   const job = fieldsAt(fieldsAt(spec, 'jobTemplate'), 'spec') ?? {}
   const path = 'spec.jobTemplate.spec'
   errors.push(...validateJobSpec(path, job))
+  const template = fieldsAt(spec, 'jobTemplate') ?? {}
+  errors.push(...validateDelegation('spec.jobTemplate.metadata', template, fieldsAt(before, 'jobTemplate')))
   if (isSet(job, 'selector'))
     errors.push(invalid(`${path}.selector`, job['selector'], '`selector` will be auto-generated'))
   if (isTrueAt(job, 'manualSelector')) errors.push(notSupported(`${path}.manualSelector`, true, ['nil', 'false']))

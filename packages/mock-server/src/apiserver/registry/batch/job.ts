@@ -1,5 +1,14 @@
 import type { KubeObject } from '@freshread/core'
-import { copyJSON, goQuote, invalid, notSupported, required, tooLong, type FieldError } from '@freshread/core/apiserver'
+import {
+  copyJSON,
+  declared,
+  goQuote,
+  invalid,
+  notSupported,
+  required,
+  tooLong,
+  type FieldError,
+} from '@freshread/core/apiserver'
 import { matchesSelector } from '../../resources/label-selector.ts'
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import {
@@ -30,6 +39,8 @@ import { validateJobStatus } from './job-status.ts'
 import { validateSuccessPolicy } from './job-success-policy.ts'
 import type { KindRecord } from '../kind.ts'
 import { podNameWarning } from '../workload.ts'
+import { validateDelegation, validateDelegationUpdate, JOB_DELEGATION } from '../validation/scheduling-annotations.ts'
+import { gatedFieldsAt, type GatedFields } from '../gated-fields.ts'
 
 const NAME_LABELS = ['job-name', 'batch.kubernetes.io/job-name']
 const UID_LABELS = ['controller-uid', 'batch.kubernetes.io/controller-uid']
@@ -51,6 +62,12 @@ const INTERNAL_TYPES: Readonly<Record<string, string>> = {
 const DELETE_WARNING =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them ' +
   'or set propagationPolicy=Orphan to suppress this warning'
+/** The gated fields of a Job's spec (`pkg/api/job: DropDisabledFields`). */
+export const GATED_JOB_FIELDS: GatedFields = {
+  PodFailurePolicyName: ['podFailurePolicy.rules.name'],
+  WorkloadWithJob: ['scheduling'],
+}
+
 const reset = resetStatus('api.batch.v1.JobStatus')
 
 /** Jobs (`pkg/registry/batch/job/strategy.go`). */
@@ -58,6 +75,7 @@ export const job: KindRecord = {
   group: 'batch',
   resource: 'jobs',
   podSpec: ['spec', 'template', 'spec'],
+  gatedFields: gatedFieldsAt('spec', GATED_JOB_FIELDS),
   defaults: {
     'api.batch.v1.Job': (object) => {
       const spec = ensureFields(object, 'spec')
@@ -79,7 +97,6 @@ export const job: KindRecord = {
   defaultPropagation: 'Orphan',
   prepareForCreate(object) {
     reset(object)
-    delete specOf(object)['scheduling']
     if (!isTrueAt(specOf(object), 'manualSelector')) generateSelector(object)
     copyTemplateLabels(object)
   },
@@ -92,18 +109,20 @@ export const job: KindRecord = {
       ...validateGenerated(object),
       ...validateJobSpec('spec', specOf(object)),
       ...validateSelector(specOf(object)),
+      ...validateDelegation('metadata', object),
       ...validateIndexedName(object),
     ]
   },
   validateUpdate(object, current, context) {
-    if (context.subresource === 'status') return validateJobStatus(object, current)
+    const delegation = validateDelegationUpdate(object, current, JOB_DELEGATION)
+    if (context.subresource === 'status') return [...delegation, ...validateJobStatus(object, current)]
     const [spec, before] = [specOf(object), specOf(current)]
     const errors = [...validateJobSpec('spec', spec), ...validateSelector(spec)]
     errors.push(...validateCompletions(spec, before))
     errors.push(...immutable('spec.selector', spec['selector'], before['selector']))
     errors.push(...validatePodTemplateUpdate(object, current))
     errors.push(...IMMUTABLE_FIELDS.flatMap((name) => validateUnchanged(name, spec[name], before[name])))
-    return [...errors, ...validateIndexedName(object)]
+    return [...errors, ...delegation, ...validateIndexedName(object)]
   },
   warnings(object, current) {
     const name = podNameWarning(object, current)
@@ -221,7 +240,7 @@ export function validateJobSpec(path: string, spec: Fields): FieldError[] {
   }
   const maxFailed = number('maxFailedIndexes')
   if (maxFailed !== undefined && !isSet(spec, 'backoffLimitPerIndex')) {
-    errors.push(required(`${path}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'))
+    errors.push(declared(required(`${path}.backoffLimitPerIndex`, 'must be set when maxFailedIndexes is set')))
   }
   if (isSet(spec, 'managedBy')) {
     const managedBy = stringAt(spec, 'managedBy')

@@ -1,6 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import {
   copyJSON,
+  declared,
   duplicate,
   forbidden,
   invalid,
@@ -25,7 +26,7 @@ import { humanDuration } from '../../printers/human-duration.ts'
 import type { View } from '../../printers/view.ts'
 import { issuedError, requestIn, thrownBy } from '../../../lib/validation/certificates.ts'
 import { validateSignerName } from '../validation/signer-name.ts'
-import { selectable, specOf, statusOf } from '../common.ts'
+import { isMain, selectable, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
@@ -105,10 +106,8 @@ export const certificateSigningRequest: KindRecord = {
     }
   },
   validate: validateRequest,
-  validateUpdate: (object, current, context) => [
-    ...validateRequest(object),
-    ...validateChange(object, current, context),
-  ],
+  validateUpdate: (object, current, context) =>
+    isMain(context) ? [] : [...validateRequest(object), ...validateChange(object, current, context)],
   ...selectable((object) => ({ 'spec.signerName': stringAt(specOf(object), 'signerName') }), ['spec.signerName']),
 }
 
@@ -170,12 +169,13 @@ function validateConditions(conditions: readonly Fields[]): FieldError[] {
     if (type === '') errors.push(required(`${path}[${i}].type`, ''))
     if (status === '') errors.push(required(`${path}[${i}].status`, ''))
     else if (!allowed.includes(status)) errors.push(notSupported(`${path}[${i}].status`, status, allowed))
-    const other = DECISIONS.find((decision) => decision !== type)
-    if (DECISIONS.includes(type) && other !== undefined && seen.has(other)) {
-      errors.push(invalid(path, type, 'Approved and Denied conditions are mutually exclusive'))
-    }
     if (seen.has(type)) errors.push(duplicate(`${path}[${i}].type`, type))
     seen.add(type)
+  }
+  if (DECISIONS.every((type) => seen.has(type))) {
+    const members = DECISIONS.map((type) => `conditions[{"type": "${type}"}]`)
+    const text = `must specify at most one of: ${members.map((member) => `\`${member}\``).join(', ')}`
+    errors.push(declared(invalid(path, `{${members.join(', ')}}`, text)))
   }
   return errors
 }

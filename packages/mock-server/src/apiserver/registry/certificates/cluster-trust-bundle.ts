@@ -4,10 +4,10 @@ import { pemBlocks, type PEMBlock } from '../../../lib/go/pem.ts'
 import { stringAt } from '../../resources/fields.ts'
 import { nameOf } from '../tables/cell-parts.ts'
 import { certificateOf } from '../../../lib/validation/certificates.ts'
-import { immutable } from '../validation/common.ts'
+import { declaredImmutable } from '../validation/common.ts'
 import { checked } from '../../../lib/validation/names.ts'
 import { trustBundleNameProblems, validateSignerName } from '../validation/signer-name.ts'
-import { selectable, specOf } from '../common.ts'
+import { selectable, specChanged, specOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 
 const MAX_BUNDLE = 1024 * 1024
@@ -20,11 +20,12 @@ export const clusterTrustBundle: KindRecord = {
   group: 'certificates.k8s.io',
   resource: 'clustertrustbundles',
   table: { cells: (bundle) => [nameOf(bundle), bundle.at('spec', 'signerName').nonEmpty('<none>')] },
+  generation: specChanged,
   validateName: () => [],
   validate: (object) => validateTrustBundle(object, undefined),
   validateUpdate(object, current) {
     const [signer, before] = [object, current].map((bundle) => stringAt(specOf(bundle), 'signerName'))
-    return [...validateTrustBundle(object, current), ...immutable('spec.signerName', signer, before)]
+    return [...validateTrustBundle(object, current), ...declaredImmutable('spec.signerName', signer, before)]
   },
   ...selectable((object) => ({ 'spec.signerName': stringAt(specOf(object), 'signerName') }), ['spec.signerName']),
 }

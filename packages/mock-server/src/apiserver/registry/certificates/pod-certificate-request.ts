@@ -47,6 +47,7 @@ export const podCertificateRequest: KindRecord = {
   resource: 'podcertificaterequests',
   statusKeepsMetadata: true,
   allowUnconditionalUpdate: false,
+  generation: () => false,
   validate: validateRequest,
   validateUpdate: (object, current, context) =>
     isMain(context)
@@ -136,7 +137,7 @@ function validateKey(key: string, proof: string): FieldError[] {
 
 function validateKeyType(path: string, shown: unknown, key: PublicKey | undefined): FieldError[] {
   if (key === undefined) {
-    return [invalid(path, shown, 'unknown public key type; supported types are Ed25519, ECDSA, and RSA')]
+    return [invalid(path, shown, 'unknown public key type; supported types are Ed25519, ECDSA, RSA, and ML-DSA')]
   }
   if (key.algorithm !== 'RSA' || key.size === 3072 || key.size === 4096) return []
   return [invalid(path, `${key.size}-bit modulus`, 'RSA keys must have modulus size 3072 or 4096')]

@@ -3,6 +3,7 @@ import { duplicate, forbidden, invalid, isLabelKey, required, type FieldError } 
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { isSet, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
 import {
+  isLimitOnly,
   isOvercommitAllowed,
   validateContainerResourceName,
   validateResourceName,
@@ -70,7 +71,11 @@ function allowsList(type: string, list: string): boolean {
 
 function validateNames(path: string, type: string, limit: Fields): FieldError[] {
   const errors: FieldError[] = []
-  const validateName = type === 'Pod' || type === 'Container' ? validateContainerResourceName : validateResourceName
+  const validateName = (at: string, name: string): FieldError[] => {
+    if (isLimitOnly(name))
+      return [forbidden(at, `${name} may only be specified in pod and container limits, not in a LimitRange`)]
+    return (type === 'Pod' || type === 'Container' ? validateContainerResourceName : validateResourceName)(at, name)
+  }
   for (const list of LISTS) {
     if (list === 'maxLimitRequestRatio' && type === 'PersistentVolumeClaim') {
       if (!isSet(mapAt(limit, 'min'), 'storage') && !isSet(mapAt(limit, 'max'), 'storage')) {

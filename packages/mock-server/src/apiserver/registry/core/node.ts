@@ -1,15 +1,16 @@
 import { positive } from '../validation/common.ts'
 import type { KubeObject } from '@freshread/core'
 import {
+  compareUtf8,
+  declared,
   duplicate,
   forbidden,
+  goQuote,
   invalid,
   isLabelKey,
   isLabelValue,
+  tooMany,
   type FieldError,
-  compareUtf8,
-  declared,
-  goQuote,
 } from '@freshread/core/apiserver'
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import {
@@ -31,7 +32,10 @@ import { validateResourceQuantity } from '../validation/resource-names.ts'
 import { validateTaintEffect } from '../validation/scheduling.ts'
 import { isMain, selectable, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
+import { qualifiedName } from '../../../lib/validation/names.ts'
+import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
 
+const MAX_PREEMPTION_OWNERS = 20
 const CIDR_CHANGED = 'node updates may not change podCIDR except from "" to valid'
 
 /** Nodes (`pkg/registry/core/node/strategy.go`). */
@@ -39,6 +43,10 @@ export const node: KindRecord = {
   group: '',
   resource: 'nodes',
   storagePrefix: '/minions',
+  gatedFields: {
+    CgroupNamespacesSupport: ['status.runtimeHandlers.features.cgroupNamespaces'],
+    InPlacePodVerticalScalingSchedulerPreemption: ['spec.podPreemptionPolicy'],
+  },
   defaults: {
     'api.core.v1.NodeStatus': (status) => {
       if (!isSet(status, 'allocatable') && isSet(status, 'capacity'))
@@ -74,11 +82,9 @@ export const node: KindRecord = {
   prepareForCreate(object) {
     delete specOf(object)['configSource']
     delete statusOf(object)['config']
-    delete specOf(object)['podPreemptionPolicy']
   },
   prepareForUpdate(object, current, context) {
     if (isMain(context)) {
-      if (specOf(current)['podPreemptionPolicy'] == null) delete specOf(object)['podPreemptionPolicy']
       if (specOf(current)['configSource'] == null) delete specOf(object)['configSource']
     } else if (statusOf(current)['config'] == null) delete statusOf(object)['config']
   },
@@ -118,7 +124,17 @@ function validateNode(object: KubeObject): FieldError[] {
   ) {
     errors.push(invalid('spec.podCIDRs', ranges, 'may specify no more than one CIDR for each IP family'))
   }
-  return errors
+  return [...errors, ...validatePreemptionPolicy(fieldsAt(spec, 'podPreemptionPolicy')).map(declared)]
+}
+
+function validatePreemptionPolicy(policy: Fields | undefined): FieldError[] {
+  const path = 'spec.podPreemptionPolicy.disableResizePreemption'
+  const owners = stringsAt(policy, 'disableResizePreemption')
+  if (owners.length > MAX_PREEMPTION_OWNERS) return [tooMany(path, owners.length, MAX_PREEMPTION_OWNERS)]
+  return [
+    ...owners.flatMap((owner, i) => qualifiedName(`${path}[${i}]`, owner)),
+    ...[...duplicateIndexes(owners)].map((i) => duplicate(`${path}[${i}]`, owners[i])),
+  ]
 }
 
 /**
@@ -194,7 +210,12 @@ function validateChange(object: KubeObject, current: KubeObject): FieldError[] {
   const [spec, before] = [specOf(object), specOf(current)]
   const ranges = stringsAt(before, 'podCIDRs')
   if (ranges.length > 0 && !semanticEqual(ranges, stringsAt(spec, 'podCIDRs'))) {
-    errors.push(forbidden('spec.podCIDRs', CIDR_CHANGED))
+    const isCleared = stringsAt(spec, 'podCIDRs').length === 0
+    errors.push(
+      isCleared
+        ? invalid('spec.podCIDRs', null, 'field cannot be cleared once set')
+        : forbidden('spec.podCIDRs', CIDR_CHANGED),
+    )
   }
   const [provider, providerBefore] = [stringAt(spec, 'providerID'), stringAt(before, 'providerID')]
   if (providerBefore !== '' && provider !== providerBefore) {

@@ -149,8 +149,9 @@ function validateStatus(object: KubeObject): FieldError[] {
   const errors: FieldError[] = []
   if (stringsAt(specOf(object), 'accessModes').length === 0) errors.push(required('Spec.accessModes', ''))
   for (const [name, text] of Object.entries(mapAt(status, 'capacity'))) {
-    const value = Quantity.parse(text).value
-    if (value < 0n) errors.push(invalid(`status.capacity[${name}]`, Number(value), 'must be a valid resource quantity'))
+    const value = Quantity.parse(text)
+    if (value.nano < 0n)
+      errors.push(invalid(`status.capacity[${name}]`, String(value), 'must be a valid resource quantity'))
   }
   for (const [name, state] of Object.entries(mapAt(status, 'allocatedResourceStatuses'))) {
     if (!RESIZE_STATES.includes(state))

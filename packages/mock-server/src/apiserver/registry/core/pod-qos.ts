@@ -1,13 +1,14 @@
-import { fieldsAt, isSet, listAt, mapAt, type Fields } from '../../resources/fields.ts'
+import { fieldsAt, listAt, mapAt, type Fields } from '../../resources/fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
 
 /**
- * Computes a pod's QoS class (`pkg/apis/core/helper/qos: ComputePodQOS`). It uses the pod-level resources if they are
- * set, and the containers' resources otherwise.
+ * Computes a pod's QoS class (`pkg/apis/core/helper/qos: ComputePodQOS`). It uses the pod-level resources if they include
+ * CPU or memory, and the containers' resources otherwise.
  */
 export function qosClass(spec: Fields): 'BestEffort' | 'Burstable' | 'Guaranteed' {
   const own = fieldsAt(spec, 'resources')
-  if (isSet(own, 'requests') || isSet(own, 'limits')) return common([own])
+  const amounts = { ...mapAt(own, 'requests'), ...mapAt(own, 'limits') }
+  if ('cpu' in amounts || 'memory' in amounts) return common([own])
   const containers = [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')]
   return common(containers.map((container) => fieldsAt(container, 'resources')))
 }

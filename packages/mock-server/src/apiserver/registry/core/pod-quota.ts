@@ -96,16 +96,17 @@ function crossesNamespaces(spec: Fields): boolean {
   })
 }
 
-/** Returns an error message if a container omits a request or limit that the quota requires. */
+/** Returns an error message if a container omits a request or limit that the quota requires and the pod does not set. */
 function missingContainerResources(object: KubeObject, hard: readonly string[]): string | undefined {
   const spec = specOf(object)
-  if (isSet(spec, 'resources')) return undefined
+  const own = fieldsAt(spec, 'resources')
+  const podLevel = computeUsage(mapAt(own, 'requests'), mapAt(own, 'limits'))
   const missing = new Map<string, Set<string>>()
   for (const container of [...listAt(spec, 'containers'), ...listAt(spec, 'initContainers')]) {
     const resources = fieldsAt(container, 'resources')
     const specified = computeUsage(mapAt(resources, 'requests'), mapAt(resources, 'limits'))
     for (const name of CONSTRAINED) {
-      if (!hard.includes(name) || specified[name] !== undefined) continue
+      if (!hard.includes(name) || (podLevel[name] ?? specified[name]) !== undefined) continue
       missing.set(name, (missing.get(name) ?? new Set()).add(stringAt(container, 'name')))
     }
   }

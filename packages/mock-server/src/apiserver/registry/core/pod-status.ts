@@ -15,7 +15,6 @@ import { immutable } from '../validation/common.ts'
 import { isDualStack, parseIP, validateIP } from '../../../lib/validation/ip.ts'
 import { checked, isDNSSubdomain, qualifiedName } from '../../../lib/validation/names.ts'
 import { keepMeta, specOf, statusOf } from '../common.ts'
-import { dropDisabledPodStatusFields } from '../disabled-fields.ts'
 import {
   validateAllocatedResources,
   validateClaimStatuses,
@@ -30,7 +29,6 @@ export function preparePodStatus(object: KubeObject, current: KubeObject): void 
   const status = ensureFields(object, 'status')
   const before = statusOf(current)
   keepMeta(object, current, ['ownerReferences'])
-  dropDisabledPodStatusFields(status)
   if (stringAt(status, 'qosClass') === '') assign(status, 'qosClass', before['qosClass'])
   for (const name of ['resourceClaimStatuses', 'extendedResourceClaimStatus', 'observedGeneration']) {
     if (!isSet(status, name)) assign(status, name, before[name])

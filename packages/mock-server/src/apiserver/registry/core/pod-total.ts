@@ -4,9 +4,13 @@ import { containerRequests } from '../validation/pod-resources.ts'
 
 /** Returns a pod's total requests or limits, without overhead (`component-helpers: resource: PodRequests, PodLimits`). */
 export function podTotal(spec: Fields, kind: 'requests' | 'limits'): Readonly<Record<string, string>> {
+  return { ...containerTotal(spec, kind), ...mapAt(fieldsAt(spec, 'resources'), kind) }
+}
+
+/** Returns the total requests or limits of a pod's containers, ignoring the pod-level ones. */
+export function containerTotal(spec: Fields, kind: 'requests' | 'limits'): Readonly<Record<string, string>> {
   const view = kind === 'requests' ? spec : withLimitsAsRequests(spec)
-  const sums = Object.entries(containerRequests(view)).map(([name, amount]) => [name, amount.toString()])
-  return { ...Object.fromEntries(sums), ...mapAt(fieldsAt(spec, 'resources'), kind) }
+  return Object.fromEntries(Object.entries(containerRequests(view)).map(([name, amount]) => [name, amount.toString()]))
 }
 
 /**

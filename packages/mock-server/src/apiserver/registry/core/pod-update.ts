@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import { forbidden, invalid, required, type FieldError } from '@freshread/core/apiserver'
+import { forbidden, goQuote, invalid, required, type FieldError } from '@freshread/core/apiserver'
 import { internalDiff } from '../../../lib/go/internal-diff.ts'
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import {
@@ -17,7 +17,7 @@ import { validateImageWhitespace } from '../validation/containers.ts'
 import { annotationsOf } from '../../metadata/labels.ts'
 import { inclusiveRange } from '../../../lib/validation/names.ts'
 import { validateTolerations } from '../validation/scheduling.ts'
-import { specOf } from '../common.ts'
+import { specOf, statusOf } from '../common.ts'
 
 const UPDATABLE = [
   '`spec.containers[*].image`',
@@ -25,6 +25,9 @@ const UPDATABLE = [
   '`spec.activeDeadlineSeconds`',
   '`spec.tolerations` (only additions to existing tolerations)',
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
+  '`spec.schedulingGates` (only deletions of existing scheduling gates)',
+  '`spec.nodeSelector` (only additions, and only while the pod has scheduling gates)',
+  '`spec.affinity.nodeAffinity` (only while the pod has scheduling gates)',
 ].join(',')
 const MAX_INT32 = 2 ** 31 - 1
 
@@ -162,11 +165,32 @@ export function validateEphemeralUpdate(object: KubeObject, current: KubeObject)
     return [forbidden('[]', 'static pods do not support ephemeral containers')]
   }
   const now = new Map(listAt(specOf(object), 'ephemeralContainers').map((container) => [container['name'], container]))
-  return listAt(specOf(current), 'ephemeralContainers').flatMap((old) => {
+  const changed = listAt(specOf(current), 'ephemeralContainers').flatMap((old) => {
     const same = now.get(old['name'])
     if (same !== undefined && semanticEqual(same, old)) return []
     const what = same === undefined ? 'removed\n' : `changed\n${internalDiff('core.EphemeralContainer', old, same)}`
     const text = `existing ephemeral containers "${stringAt(old, 'name')}" may not be ${what}`
     return [forbidden('spec.ephemeralContainers', text)]
+  })
+  return [...changed, ...validateAddedNames(specOf(object), current)]
+}
+
+/** Rejects a new ephemeral container whose name already has a status (`validateAddedContainerName`). */
+function validateAddedNames(spec: Fields, current: KubeObject): FieldError[] {
+  const namesIn = (parent: Fields, ...lists: string[]): string[] =>
+    lists.flatMap((list) => listAt(parent, list)).map((item) => stringAt(item, 'name'))
+  const old = namesIn(specOf(current), 'ephemeralContainers')
+  const reported = namesIn(
+    statusOf(current),
+    'initContainerStatuses',
+    'containerStatuses',
+    'ephemeralContainerStatuses',
+  )
+  const all = namesIn(spec, 'initContainers', 'containers', 'ephemeralContainers')
+  return namesIn(spec, 'ephemeralContainers').flatMap((name, i) => {
+    // The validation of the spec reports a duplicate name.
+    if (old.includes(name) || !reported.includes(name) || all.indexOf(name) !== all.lastIndexOf(name)) return []
+    const text = `a status for container ${goQuote(name)} is still present; the name may not be reused until the previous container's status is removed`
+    return [forbidden(`spec.ephemeralContainers[${i}].name`, text)]
   })
 }

@@ -21,7 +21,6 @@ import { nonNegative } from '../validation/common.ts'
 import { validateImageWhitespace } from '../validation/containers.ts'
 import { annotationsOf, labelsOf } from '../../metadata/labels.ts'
 import { validateAppArmorMatch, validatePodAnnotations } from '../validation/pod-annotations.ts'
-import { containerRequests } from '../validation/pod-resources.ts'
 import { validatePodSpec } from '../validation/pod-spec.ts'
 import { hostNameWarning, podWarnings } from '../validation/pod-warnings.ts'
 import { isMain, keepMeta, META_FOR_STATUS, selectable, specChanged, specOf, statusOf } from '../common.ts'
@@ -32,6 +31,10 @@ import { podQuota } from './pod-quota.ts'
 import { preparePodResize, validatePodResize } from './pod-resize.ts'
 import { preparePodStatus, validatePodStatus } from './pod-status.ts'
 import { validateEphemeralUpdate, validateSpecUpdate } from './pod-update.ts'
+import { gatedFieldsAt, findFields } from '../gated-fields.ts'
+import { POD_STATUS, HTTP_ACTIONS } from '../disabled-fields.ts'
+import { isLimitOnly } from '../validation/resource-names.ts'
+import { defaultPodResources } from './pod-level-defaults.ts'
 
 const FIELD_LABELS = [
   'spec.nodeName',
@@ -50,6 +53,9 @@ export const pod: KindRecord = {
   group: '',
   resource: 'pods',
   podSpec: ['spec'],
+  gatedFields: gatedFieldsAt('status', POD_STATUS),
+  defaultsGate: 'H2CContainerProbe',
+  withGatedDefaults: withHTTPProtocols,
   indexedFields: ['spec.nodeName'],
   answersDeleted: true,
   quota: podQuota,
@@ -101,7 +107,7 @@ export const pod: KindRecord = {
         return
       }
       case 'resize':
-        preparePodResize(object, current)
+        preparePodResize(object, current, context)
     }
   },
   generation: specChanged,
@@ -124,7 +130,7 @@ export const pod: KindRecord = {
       case 'ephemeralcontainers':
         return [...validatePod(object), ...validateEphemeralUpdate(object, current)]
       case 'resize':
-        return [...validatePod(object), ...validatePodResize(object, current)]
+        return validatePodResize(object, current, validatePod(object))
       default:
         return isMain(context) ? validateMainUpdate(object, current) : []
     }
@@ -222,22 +228,6 @@ function mergeLabelKeys(object: KubeObject): void {
   listAt(spec, 'topologySpreadConstraints').forEach(merge)
 }
 
-/**
- * If a pod has pod-level limits, fills in its missing pod-level requests. CPU and memory default to the containers'
- * total requests. Any request that is still missing defaults to its limit.
- */
-function defaultPodResources(spec: Fields): void {
-  const resources = fieldsAt(spec, 'resources')
-  const limits = mapAt(resources, 'limits')
-  if (resources === undefined || Object.keys(limits).length === 0) return
-  const requests: Record<string, string> = { ...mapAt(resources, 'requests') }
-  for (const [name, total] of Object.entries(containerRequests(spec))) {
-    if (name === 'cpu' || name === 'memory') requests[name] ??= total.toString()
-  }
-  for (const [name, limit] of Object.entries(limits)) requests[name] ??= limit
-  if (Object.keys(requests).length > 0) resources['requests'] = requests
-}
-
 function defaultPod(pod: Fields): void {
   const spec = ensureFields(pod, 'spec')
   // A negative grace period becomes 1 second. This applies only to pods: a pod template keeps the negative value.
@@ -247,12 +237,22 @@ function defaultPod(pod: Fields): void {
   for (const list of ['containers', 'initContainers']) {
     for (const container of listAt(spec, list)) {
       const resources = fieldsAt(container, 'resources')
-      const limits = mapAt(resources, 'limits')
-      if (Object.keys(limits).length > 0)
-        resources!['requests'] = sortedByKey({ ...limits, ...mapAt(resources, 'requests') })
+      const limits = Object.entries(mapAt(resources, 'limits')).filter(([name]) => !isLimitOnly(name))
+      if (limits.length > 0)
+        resources!['requests'] = sortedByKey({ ...Object.fromEntries(limits), ...mapAt(resources, 'requests') })
       if (!isTrueAt(spec, 'hostNetwork')) continue
       for (const port of listAt(container, 'ports')) defaultZero(port, 'hostPort', port['containerPort'])
     }
   }
   defaultTo(spec, 'enableServiceLinks', true)
+}
+
+/** Gives a pod's HTTP probes and hooks the protocol `HTTP1`. A pod template has no such default. */
+function withHTTPProtocols(object: KubeObject): KubeObject {
+  const actionsOf = (one: KubeObject): Fields[] =>
+    findFields(specOf(one), HTTP_ACTIONS).map(([handler]) => fieldsAt(handler, 'httpGet')!)
+  if (actionsOf(object).every((action) => isSet(action, 'protocol'))) return object
+  const copy = { ...object, spec: copyJSON(object['spec']) }
+  for (const action of actionsOf(copy)) defaultTo(action, 'protocol', 'HTTP1')
+  return copy
 }

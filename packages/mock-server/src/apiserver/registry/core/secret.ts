@@ -5,7 +5,7 @@ import { decodeBase64 } from '../../../lib/go/base64.ts'
 import { parseGoJson } from '../../../lib/go/json.ts'
 import { defaultZero, mapAt, stringAt } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import { immutable } from '../validation/common.ts'
+import { declaredImmutable } from '../validation/common.ts'
 import { annotationsOf } from '../../metadata/labels.ts'
 import { keyPairError } from '../../../lib/validation/certificates.ts'
 import { checked, isConfigMapKey } from '../../../lib/validation/names.ts'
@@ -49,7 +49,7 @@ export const secret: KindRecord = {
   },
   validate: validateSecret,
   validateUpdate: (object, current, context) => [
-    ...immutable('type', object['type'], current['type']),
+    ...declaredImmutable('type', object['type'], current['type']),
     ...immutableData(object, current, { data: context.givesEmpty('data') }),
     ...validateSecret(object),
   ],

@@ -12,7 +12,7 @@ import {
 } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
 import type { View } from '../../printers/view.ts'
-import { immutableInternal } from '../validation/common.ts'
+import { declaredImmutable } from '../validation/common.ts'
 import { validateLabelSelector } from '../../metadata/labels.ts'
 import { checked, isDNSSubdomain, isPathSegmentName } from '../../../lib/validation/names.ts'
 import type { KindRecord } from '../kind.ts'
@@ -71,7 +71,7 @@ export const clusterRoleBinding: KindRecord = {
 }
 
 function sameRole(object: KubeObject, current: KubeObject): FieldError[] {
-  return immutableInternal('roleRef', 'rbac.RoleRef', object['roleRef'], current['roleRef']).map(declared)
+  return declaredImmutable('roleRef', object['roleRef'], current['roleRef'])
 }
 
 function validateRules(object: KubeObject, namespaced: boolean): FieldError[] {

@@ -12,7 +12,16 @@ import {
   utf8Length,
   type FieldError,
 } from '@freshread/core/apiserver'
-import { fieldsAt, isSet, listAt, semanticEqual, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
+import {
+  fieldsAt,
+  isSet,
+  listAt,
+  mapAt,
+  semanticEqual,
+  stringAt,
+  stringsAt,
+  type Fields,
+} from '../../resources/fields.ts'
 import { validateConditions } from '../validation/conditions.ts'
 import { validateInterfaceAddress } from '../../../lib/validation/ip.ts'
 import { checked, declaredForm, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
@@ -24,12 +33,14 @@ import { statusOf } from '../common.ts'
 import {
   namesOfRequests,
   validateBindingConditions,
+  validateCapacities,
   validateDeviceConfiguration,
   validateItems,
   validateParameters,
   validatePoolName,
   validateReference,
   validateReferences,
+  validateSkippedOperations,
   validateToleration,
 } from './device-claim.ts'
 
@@ -167,6 +178,8 @@ function validateResult(path: string, result: Fields, names: ReadonlySet<string>
   validateBindingConditions(path, result, errors)
   errors.add(...tolerations.all.filter((error) => !error.declared))
   validateShareID(path, result, errors)
+  validateCapacities(`${path}.consumedCapacity`, mapAt(result, 'consumedCapacity'), errors)
+  validateSkippedOperations(path, result, errors)
 }
 
 function validateShareID(path: string, of: Fields, errors: OrderedErrors): void {

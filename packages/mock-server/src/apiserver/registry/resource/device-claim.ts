@@ -11,7 +11,7 @@ import {
   type FieldError,
 } from '@freshread/core/apiserver'
 import { validateSelectorExpression } from './device-selector.ts'
-import { fieldsAt, int64At, isSet, listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
+import { fieldsAt, int64At, isSet, listAt, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import {
   checked,
   declaredForm,
@@ -23,6 +23,7 @@ import {
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { declaredDriverName, validateDriverName } from '../validation/volume-sources.ts'
 import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
+import { nonNegativeQuantity } from '../validation/common.ts'
 
 /*
  * Validates the device requests, selectors and configurations of ResourceClaims and DeviceClasses
@@ -36,6 +37,7 @@ const MAX_EXPRESSION = 10 * 1024
 const MAX_PARAMETERS = 10 * 1024
 const MAX_BINDING_CONDITIONS = 4
 const MODES = ['All', 'ExactCount']
+const NODE_OPERATIONS = ['*', 'NodePrepareResources', 'NodeUnprepareResources']
 const EFFECTS = ['NoExecute', 'NoSchedule', 'None']
 const REFERENCE =
   "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
@@ -146,6 +148,35 @@ function validateRequestFields(path: string, request: Fields, errors: OrderedErr
     errors.add(invalid(`${path}.count`, count, 'must be greater than zero'))
   }
   listAt(request, 'tolerations').forEach((each, i) => validateToleration(`${path}.tolerations[${i}]`, each, errors))
+  validateCapacities(`${path}.capacity.requests`, mapAt(fieldsAt(request, 'capacity'), 'requests'), errors)
+}
+
+/** Validates the capacities that a request asks for or that an allocation consumes. */
+export function validateCapacities(
+  path: string,
+  amounts: Readonly<Record<string, string>>,
+  errors: OrderedErrors,
+): void {
+  const entries = Object.entries(amounts)
+  errors.add(...entries.flatMap(([name]) => validateDeviceQualifiedName(path, name)))
+  if (entries.length > MAX_ITEMS) errors.declared(tooMany(path, entries.length, MAX_ITEMS))
+  else errors.declared(...entries.flatMap(([name, amount]) => nonNegativeQuantity(`${path}[${name}]`, amount)))
+}
+
+/** Validates the `skipNodeOperations` of a ResourceSlice or an allocation result. */
+export function validateSkippedOperations(parent: string, of: Fields, errors: OrderedErrors): void {
+  const path = `${parent}.skipNodeOperations`
+  const skipped = stringsAt(of, 'skipNodeOperations')
+  if (skipped.includes('NodePrepareResources') && !skipped.includes('NodeUnprepareResources') && !skipped.includes('*'))
+    errors.add(
+      invalid(path, skipped, 'NodePrepareResources cannot be skipped unless NodeUnprepareResources is also skipped'),
+    )
+  errors.declared(...[...duplicateIndexes(skipped)].map((i) => duplicate(`${path}[${i}]`, skipped[i])))
+  errors.declared(
+    ...skipped.flatMap((one, i) =>
+      NODE_OPERATIONS.includes(one) ? [] : [notSupported(`${path}[${i}]`, one, NODE_OPERATIONS)],
+    ),
+  )
 }
 
 /** Validates a device request's toleration. */
@@ -269,7 +300,7 @@ export function validatePoolName(path: string, name: string): FieldError[] {
 /** Validates the name of a device attribute or capacity. The domain prefix is optional. */
 export function validateDeviceQualifiedName(path: string, name: string): FieldError[] {
   const parts = name.split('/')
-  if (parts.length > 2) return []
+  if (parts.length > 2) return [invalid(path, name, 'must not contain more than one slash')]
   const id = parts.at(-1)!
   const errors: FieldError[] = []
   if (parts.length === 2) {

@@ -2,9 +2,19 @@ import { forbidden, internalFieldError, invalid, type FieldError } from '@freshr
 import { compileExpression } from '../../../lib/cel/compile.ts'
 import { estimateCost } from '../../../lib/cel/cost.ts'
 import { structTypes, type DeclField, type DeclType } from '../../../lib/cel/decl-type.ts'
-import { newExpressions, type Environment } from '../../../lib/cel/environment.ts'
-import { anyType, boolType, mapType, stringType, structType, typeText, type CelType } from '../../../lib/cel/types.ts'
+import { environmentFor } from '../../../lib/cel/environment.ts'
+import {
+  anyType,
+  boolType,
+  dynType,
+  mapType,
+  stringType,
+  structType,
+  typeText,
+  type CelType,
+} from '../../../lib/cel/types.ts'
 import { sameType } from '../../../lib/cel/unify.ts'
+import { capabilities } from '../../../lib/validation/capabilities.ts'
 
 /*
  * Compiles CEL device selectors (`dynamic-resource-allocation: cel/compile.go`). The limits come from
@@ -43,36 +53,57 @@ function deviceWith(attributes: DeclType): DeclType {
   }
 }
 
-const attribute = scalar(anyType, MAX_VALUE)
-const attributesOfDomain = mapOf(MAX_ID, attribute)
-const device = deviceWith(attributesOfDomain)
-const structs = structTypes(device)
-const environment: Environment = {
-  get functions() {
-    return newExpressions.functions
-  },
-  bindings: true,
-}
-const variables = new Map([['device', device.celType]])
-
 /**
  * The CEL cost estimator looks up fields by name to find the maximum size of a value such as
  * `device.attributes["example.com"].model`. Drivers choose their own attribute names, so this map returns the attribute
  * type for any name.
  */
 class EveryAttribute extends Map<string, DeclField> {
+  readonly #type: DeclType
+
+  constructor(type: DeclType) {
+    super()
+    this.#type = type
+  }
+
   override get(): DeclField {
-    return { type: attribute, required: false }
+    return { type: this.#type, required: false }
   }
 }
-const measured = deviceWith({ ...attributesOfDomain, fields: new EveryAttribute() })
+
+/** The types with which a selector is compiled and its cost is estimated. */
+interface SelectorTypes {
+  readonly attributeType: CelType
+  readonly variables: ReadonlyMap<string, CelType>
+  readonly structs: ReadonlyMap<string, DeclType>
+  readonly measured: DeclType
+}
+
+function selectorTypes(attributeType: CelType): SelectorTypes {
+  const attribute = scalar(attributeType, MAX_VALUE)
+  const attributesOfDomain = mapOf(MAX_ID, attribute)
+  const device = deviceWith(attributesOfDomain)
+  return {
+    attributeType,
+    variables: new Map([['device', device.celType]]),
+    structs: structTypes(device),
+    measured: deviceWith({ ...attributesOfDomain, fields: new EveryAttribute(attribute) }),
+  }
+}
+
+const withSingleValues = selectorTypes(anyType)
+const withLists = selectorTypes(dynType)
 
 /** Validates a selector's CEL expression: it must compile, return a bool and stay within the cost limit. */
 export function validateSelectorExpression(path: string, text: string): FieldError[] {
+  const { attributeType, variables, structs, measured } = capabilities().enabled('DRAListTypeAttributes')
+    ? withLists
+    : withSingleValues
+  const environment = { functions: environmentFor(text).functions, bindings: true }
   const compiled = compileExpression(text, { environment, variables, structs })
   if (compiled.issues !== undefined) return [invalid(path, text, `compilation failed: ${compiled.issues}`)]
   const { checked, outputType, program, instantiation } = compiled
-  if (!sameType(outputType, boolType) && !sameType(outputType, anyType)) {
+  if (!sameType(outputType, boolType) && !sameType(outputType, attributeType)) {
     return [invalid(path, text, `must evaluate to bool or the unknown type, not ${typeText(outputType)}`)]
   }
   if (program === undefined) return [internalFieldError(path, `program instantiation failed: ${instantiation}`)]

@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import { goQuote, tooMany, type FieldError } from '@freshread/core/apiserver'
+import { forbidden, goQuote, invalid, tooMany, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { ageOf, nameAndAge, nameOf } from '../tables/cell-parts.ts'
 import { timestamp } from '../../resources/system-fields.ts'
@@ -23,18 +23,36 @@ import { validateDriverName } from '../validation/volume-sources.ts'
 import { isMain, resetStatus, selectable, specChanged, specOf, statusOf } from '../common.ts'
 import { authorizeClaim, authorizeRequests } from './claim-authorization.ts'
 import { dropDeallocatedDevices, validateClaimStatus } from './claim-status.ts'
-import { dropDisabledClaimFields, dropDisabledSliceFields, dropDisabledStatusFields } from './disabled-device-fields.ts'
 import type { KindRecord } from '../kind.ts'
 import { deviceQuota } from './device-quota.ts'
+import { dropGatedFields, gatedFieldsAt, type GatedFields } from '../gated-fields.ts'
 
 /*
  * The kinds of Dynamic Resource Allocation (`pkg/registry/resource`). Their defaulters are in `defaults/`, because
  * ResourceClaims and ResourceClaimTemplates use the same Go types.
  */
 
+/** The gated fields of a claim's spec (`pkg/api/resourceclaimspec: DropDisabledFields`). */
+const GATED_CLAIM_FIELDS: GatedFields = {
+  DRADerivedAttributes: ['devices.requests.exactly|firstAvailable.derivedAttributes'],
+}
+
+const GATED_SLICE_FIELDS: GatedFields = gatedFieldsAt('spec', {
+  DRADeviceCompatibilityGroups: ['devices.consumesCounters.compatibilityGroups'],
+  DRAListTypeAttributes: ['devices.attributes.*.bools|ints|strings|versions'],
+  DRANodeAllocatableResources: ['devices.nodeAllocatableResources'],
+  DRAOptionalNodeOperations: ['skipNodeOperations'],
+  DRAPartitionableDevicesType: ['partitionTypeAttribute'],
+  DRASharedConsumableCapacity: [
+    'sharedCounters.counters.*.consumptionPolicy',
+    'devices.consumesCounters.counters.*.valueFrom',
+  ],
+})
+
 export const deviceClass: KindRecord = {
   group: 'resource.k8s.io',
   resource: 'deviceclasses',
+  gatedFields: { DRAExtendedResourceCapacity: ['spec.extendedResourceRequest'] },
   answersDeleted: true,
   generation: specChanged,
   table: { cells: nameAndAge },
@@ -84,6 +102,13 @@ export const deviceTaintRule: KindRecord = {
   validate: validateTaintRule,
   validateUpdate: (object, _current, context) =>
     isMain(context) ? validateTaintRule(object) : validateTaintRuleStatus(statusOf(object)),
+  warnings(object, _current, context) {
+    const selector = fieldsAt(specOf(object), 'deviceSelector')
+    if (!isMain(context) || selector === undefined || Object.keys(selector).length > 0) return []
+    return [
+      'spec.deviceSelector: an empty selector matches every device from every driver in the cluster; set `all: true` to make this explicit and silence this warning',
+    ]
+  },
 }
 
 function validateTaintRuleStatus(status: Fields): FieldError[] {
@@ -100,11 +125,14 @@ function validateTaintRule(object: KubeObject): FieldError[] {
   if (isSet(selector, 'driver')) errors.add(...validateDriverName(`${path}.driver`, stringAt(selector, 'driver')))
   if (isSet(selector, 'pool')) errors.add(...validatePoolName(`${path}.pool`, stringAt(selector, 'pool')))
   if (isSet(selector, 'device')) errors.add(...checked(`${path}.device`, stringAt(selector, 'device'), isDNSLabel))
+  if (isSet(selector, 'all')) {
+    const others = ['driver', 'pool', 'device'].filter((name) => isSet(selector, name))
+    errors.declared(...others.map((name) => forbidden(`${path}.${name}`, 'may not be set when all is set')))
+    if (selector!['all'] === false) errors.declared(invalid(`${path}.all`, false, 'must not be equal to false'))
+  }
   validateDeviceTaint('spec.taint', fieldsAt(spec, 'taint'), errors)
   return errors.all
 }
-
-const resetClaimStatus = resetStatus('api.resource.v1.ResourceClaimStatus')
 
 /** ResourceClaims, whose spec is immutable. */
 export const resourceClaim: KindRecord = {
@@ -114,14 +142,14 @@ export const resourceClaim: KindRecord = {
   quota: deviceQuota,
   statusKeepsMetadata: true,
   table: { cells: (claim, now) => [nameOf(claim), claimState(claim), ageOf(claim, now)] },
-  prepareForCreate(object) {
-    resetClaimStatus(object)
-    dropDisabledClaimFields(specOf(object))
+  gatedFields: {
+    ...gatedFieldsAt('spec', GATED_CLAIM_FIELDS),
+    DRAOptionalNodeOperations: ['status.allocation.devices.results.skipNodeOperations'],
+    DRASharedConsumableCapacity: ['status.allocation.devices.results.consumedCounters'],
   },
+  prepareForCreate: resetStatus('api.resource.v1.ResourceClaimStatus'),
   prepareForUpdate(object, current, context) {
-    if (isMain(context)) return dropDisabledClaimFields(specOf(object))
-    dropDisabledStatusFields(statusOf(object))
-    dropDeallocatedDevices(statusOf(object), statusOf(current))
+    if (!isMain(context)) dropDeallocatedDevices(statusOf(object), statusOf(current))
   },
   confirm: authorizeClaim,
   validate: (object) => validateDeviceClaim('spec.devices', fieldsAt(specOf(object), 'devices')),
@@ -135,14 +163,19 @@ export const resourceClaimTemplate: KindRecord = {
   answersDeleted: true,
   confirm: async (object, current, context) =>
     current === undefined ? authorizeRequests(specOf(specOf(object)), context) : [],
-  prepareForCreate: (object) => dropDisabledClaimFields(fieldsAt(specOf(object), 'spec')),
-  prepareForUpdate: (object) => dropDisabledClaimFields(fieldsAt(specOf(object), 'spec')),
-  validate: (object) => [
+  gatedFields: gatedFieldsAt('spec.spec', GATED_CLAIM_FIELDS),
+  validate: validateClaimTemplate,
+  validateUpdate(object, current) {
+    const changed = immutableInternal('spec', 'resource.ResourceClaimTemplateSpec', object['spec'], current['spec'])
+    return changed.length === 0 ? [] : [...validateClaimTemplate(object), ...changed]
+  },
+}
+
+function validateClaimTemplate(object: KubeObject): FieldError[] {
+  return [
     ...validateClaimTemplateMeta('spec', specOf(object)),
     ...validateDeviceClaim('spec.spec.devices', fieldsAt(specOf(specOf(object)), 'devices')),
-  ],
-  validateUpdate: (object, current) =>
-    immutableInternal('spec', 'resource.ResourceClaimTemplateSpec', object['spec'], current['spec']),
+  ]
 }
 
 export const resourceSlice: KindRecord = {
@@ -150,14 +183,14 @@ export const resourceSlice: KindRecord = {
   resource: 'resourceslices',
   indexedFields: ['spec.nodeName'],
   answersDeleted: true,
-  prepareForCreate(object) {
+  prepareForCreate(object, { enabled }) {
     object.metadata.generation = 1
-    dropDisabledSliceFields(specOf(object))
+    dropGatedFields(GATED_SLICE_FIELDS, object, undefined, enabled)
   },
   // Compare the specs before dropping disabled fields, so that a change to such a field still increments the generation.
-  prepareForUpdate(object, current) {
+  prepareForUpdate(object, current, { enabled }) {
     if (specChanged(object, current)) object.metadata.generation = (current.metadata.generation ?? 0) + 1
-    dropDisabledSliceFields(specOf(object))
+    dropGatedFields(GATED_SLICE_FIELDS, object, current, enabled)
   },
   validate: (object, context) => validateResourceSlice(object, undefined, context),
   validateUpdate: validateResourceSlice,

@@ -2,9 +2,12 @@ import { forbidden, invalid, required, tooMany, duplicate, type FieldError } fro
 import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, isSet, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
+import { capabilities } from '../../../lib/validation/capabilities.ts'
 
 const MAX_VALUES = 10
 const MAX_INT64 = new Quantity(((1n << 63n) - 1n) * 1_000_000_000n, 'DecimalSI')
+
+const allowsFractions = (): boolean => capabilities().enabled('DRAFractionalCapacityRange')
 
 /**
  * Validates a `requestPolicy`, which sets the allowed and default amounts of a device's capacity for one request
@@ -47,7 +50,7 @@ function validateValues(
       if (value.compare(capacity) <= 0) return
       errors.push(invalid(`${path}[${i}]`, String(value), `option is larger than capacity value: ${capacity}`))
     })
-    const keys = values.map(({ value }) => String(value))
+    const keys = values.map((value) => String(allowsFractions() ? new Quantity(value.nano, 'DecimalSI') : value.value))
     const repeated = duplicateIndexes(keys)
     keys.forEach((key, i) => {
       if (repeated.has(i)) errors.push(duplicate(`${path}[${i}]`, key))
@@ -75,7 +78,13 @@ function validateRange(path: string, capacity: Quantity, range: Fields, defaultV
     if (max.compare(capacity) > 0) refuse('max', max, `max is larger than capacity value: ${capacity}`)
     if (defaultValue.compare(max) > 0) refuse('default', defaultValue, `default is more than max: ${max}`)
   }
-  if (step === undefined) return errors
+  const given = Object.entries({ default: defaultValue, min, max, step }).filter(
+    (entry): entry is [string, Quantity] => entry[1] !== undefined,
+  )
+  const inMilli = allowsFractions() && given.some(([, { nano }]) => nano % 1_000_000_000n !== 0n)
+  const inexact = inMilli ? given.filter(([, { nano, milliValue }]) => nano !== milliValue * 1_000_000n) : []
+  for (const [name, value] of inexact) refuse(name, value, 'value cannot be represented as a milli value')
+  if (step === undefined || inexact.length > 0) return errors
   if (step.nano <= 0n) {
     refuse('step', step, 'must be greater than zero')
     return errors
@@ -83,14 +92,14 @@ function validateRange(path: string, capacity: Quantity, range: Fields, defaultV
   const next = min.add(step)
   if (next.compare(capacity) > 0) refuse('step', step, `one step ${next} is larger than capacity value: ${capacity}`)
   const errorCount = errors.length
-  for (const [name, value] of Object.entries({ default: defaultValue, min, max, step })) {
-    if (value === undefined) continue
+  for (const [name, value] of inMilli ? [] : given) {
     if (value.nano < 0n) refuse(name, value, 'must be greater than or equal to 0')
     else if (value.compare(MAX_INT64) > 0) refuse(name, value, 'must not be larger than 9223372036854775807')
   }
   if (errors.length > errorCount) return errors
+  const unit = inMilli ? 'milliValue' : 'value'
   for (const value of max === undefined ? [defaultValue] : [defaultValue, max]) {
-    if ((value.value - min.value) % step.value !== 0n) {
+    if ((value[unit] - min[unit]) % step[unit] !== 0n) {
       refuse('step', value, `value is not a multiple of a given step (${step}) from (${min})`)
     }
   }

@@ -1,14 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import {
-  duplicate,
-  forbidden,
-  invalid,
-  required,
-  tooLong,
-  tooMany,
-  utf8Length,
-  type FieldError,
-} from '@freshread/core/apiserver'
+import { duplicate, forbidden, invalid, required, tooMany, type FieldError } from '@freshread/core/apiserver'
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
 import {
@@ -22,7 +13,7 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import type { StrategyContext } from '../../resources/strategy.ts'
-import { immutable } from '../validation/common.ts'
+import { immutable, nonNegativeQuantity } from '../validation/common.ts'
 import { validateRequestPolicy } from './request-policy.ts'
 import {
   validateBindingConditions,
@@ -30,15 +21,17 @@ import {
   validateDeviceTaint,
   validatePoolName,
   validateSet,
+  validateSkippedOperations,
 } from './device-claim.ts'
 import { checked, declaredForm, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { OrderedErrors } from '../validation/ordered-errors.ts'
 import { validateNodeSelector } from '../validation/scheduling.ts'
 import { validateDriverName } from '../validation/volume-sources.ts'
 import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
+import { countValues, hasListValue, validateAttribute } from './device-attribute.ts'
 
 const MAX_DEVICES = 128
-/** The maximum number of devices in a slice in which any device has taints or consumes counters. */
+/** The maximum number of devices in a slice in which any device has taints or a list attribute, or consumes counters. */
 const MAX_ADVANCED_DEVICES = 64
 /** The maximum number of attributes and capacities of one device, combined. */
 const MAX_MEMBERS = 32
@@ -47,15 +40,8 @@ const MAX_CONSUMPTIONS = 2
 const MAX_COUNTERS = 32
 const MAX_TAINTS = 16
 const MAX_COUNTER_SETS = 8
-/** The maximum length of a string or version attribute, in bytes. */
-const MAX_VALUE_LENGTH = 64
-/** The value fields of an attribute, of which exactly one must be set. */
-const VALUES = ['int', 'bool', 'string', 'version', 'ints', 'bools', 'strings', 'versions']
-const ANY_VALUE = VALUES.map((name) => `\`${name}\``).join(', ')
-const PRERELEASE = String.raw`(0|[1-9]\d*|\d*[a-zA-Z-][0-9a-zA-Z-]*)`
-const SEMVER = new RegExp(
-  String.raw`^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(-${PRERELEASE}(\.${PRERELEASE})*)?(\+[0-9a-zA-Z-]+(\.[0-9a-zA-Z-]+)*)?$`,
-)
+/** The maximum number of values in the attributes of one device, where a list counts with its length. */
+const MAX_VALUES = 48
 const ONE_SELECTION = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required'
 const ONE_DEVICE_SELECTION =
   'exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when `perDeviceNodeSelection` is set to true in the ResourceSlice spec'
@@ -77,11 +63,6 @@ export function validateResourceSlice(
   if (current !== undefined) errors.add(...validateImmutableFields(spec, fieldsAt(current, 'spec') ?? {}))
   const selection = nodeSelectionOf('spec', spec, 'must be either unset or set to a non-empty string')
   errors.add(...selection.errors)
-  const terms = listAt(fieldsAt(spec, 'nodeSelector'), 'nodeSelectorTerms')
-  if (isSet(spec, 'nodeSelector') && terms.length !== 1) {
-    const shown = internalValue('[]core.NodeSelectorTerm', terms)
-    errors.add(invalid('spec.nodeSelector.nodeSelectorTerms', shown, 'must have exactly one node selector term'))
-  }
   if (selection.setFields.length === 0) errors.add(required('spec', ONE_SELECTION))
   if (selection.setFields.length > 1) {
     errors.add(invalid('spec', `{${selection.setFields.join(', ')}}`, `${ONE_SELECTION}, but multiple fields are set`))
@@ -89,31 +70,32 @@ export function validateResourceSlice(
   if (['devices', 'sharedCounters'].every((name) => isSet(spec, name) || context.givesEmpty(`spec.${name}`))) {
     errors.add(invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed'))
   }
+  // An update validates only the parts that it changes.
+  const hasChanged = (name: string): boolean =>
+    current === undefined || !semanticEqual(spec[name], fieldsAt(current, 'spec')?.[name])
   const devices = listAt(spec, 'devices')
-  const names = devices.map((device) => stringAt(device, 'name'))
-  const isAdvanced = devices.some((device) =>
-    ['taints', 'consumesCounters'].some((name) => listAt(device, name).length > 0),
-  )
-  const most = isAdvanced ? MAX_ADVANCED_DEVICES : MAX_DEVICES
-  if (devices.length > most) errors.add(tooMany('spec.devices', devices.length, most))
-  else {
-    const before = new Map(
-      listAt(fieldsAt(current, 'spec'), 'devices').map((device) => [stringAt(device, 'name'), device]),
-    )
-    devices.forEach((device, i) => {
-      const perDevice = isTrueAt(spec, 'perDeviceNodeSelection')
-      validateDevice(`spec.devices[${i}]`, device, before.get(names[i]!), perDevice, errors)
-    })
-    const repeated = duplicateIndexes(names)
-    names.forEach((name, i) => {
-      if (repeated.has(i)) errors.add(duplicate(`spec.devices[${i}]`, name))
-    })
+  if (hasChanged('devices')) validateDevices(devices, context, errors)
+  if (hasChanged('devices') || hasChanged('perDeviceNodeSelection')) {
+    const perDevice = isTrueAt(spec, 'perDeviceNodeSelection')
+    devices.forEach((device, i) => validateNodeSelection(`spec.devices[${i}]`, device, perDevice, errors))
   }
-  const counters = listAt(spec, 'sharedCounters')
+  const counters = hasChanged('sharedCounters') ? listAt(spec, 'sharedCounters') : []
   validateSet('spec.sharedCounters', counters, MAX_COUNTER_SETS, 'name', errors, (at, set) =>
     validateCounters(at, set, 'name', errors),
   )
+  validateSkippedOperations('spec', spec, errors)
   return errors.all
+}
+
+function validateDevices(devices: readonly Fields[], context: StrategyContext, errors: OrderedErrors): void {
+  const isAdvanced = (device: Fields): boolean =>
+    ['taints', 'consumesCounters'].some((name) => listAt(device, name).length > 0) ||
+    membersOf(device, 'attributes').some(([, attribute]) => hasListValue(attribute))
+  const most = devices.some(isAdvanced) ? MAX_ADVANCED_DEVICES : MAX_DEVICES
+  if (devices.length > most) return errors.add(tooMany('spec.devices', devices.length, most))
+  devices.forEach((device, i) => validateDevice(`spec.devices[${i}]`, device, context, errors))
+  const names = devices.map((device) => stringAt(device, 'name'))
+  for (const i of duplicateIndexes(names)) errors.add(duplicate(`spec.devices[${i}]`, names[i]))
 }
 
 /**
@@ -130,6 +112,12 @@ function validateCounters(path: string, set: Fields, key: string, errors: Ordere
   if (counters.length === 0) errors.declared(required(at, ''))
   else if (counters.length > MAX_COUNTERS) errors.add(tooMany(at, counters.length, MAX_COUNTERS))
   else errors.declared(...counters.flatMap(([counter]) => declaredForm(at, counter, isDNSLabel)))
+  for (const [counter, amount] of counters.length > MAX_COUNTERS ? [] : counters) {
+    const where = `${at}[${counter}]`
+    if (isSet(amount, 'value')) errors.declared(...nonNegativeQuantity(`${where}.value`, stringAt(amount, 'value')))
+    else if (!isSet(amount, 'valueFrom'))
+      errors.declared(invalid(where, '', 'must specify one of: `value`, `valueFrom`'))
+  }
 }
 
 function validatePool(path: string, pool: Fields | undefined): FieldError[] {
@@ -166,6 +154,11 @@ function nodeSelectionOf(path: string, of: Fields, whenEmpty: string): NodeSelec
   if (selector !== undefined) {
     setFields.push('`nodeSelector`')
     errors.push(...validateNodeSelector(`${path}.nodeSelector`, selector))
+    const terms = listAt(selector, 'nodeSelectorTerms')
+    if (terms.length !== 1) {
+      const shown = internalValue('[]core.NodeSelectorTerm', terms)
+      errors.push(invalid(`${path}.nodeSelector.nodeSelectorTerms`, shown, 'must have exactly one node selector term'))
+    }
   }
   for (const name of ['allNodes', 'perDeviceNodeSelection']) {
     if (isTrueAt(of, name)) setFields.push(`\`${name}\``)
@@ -174,42 +167,31 @@ function nodeSelectionOf(path: string, of: Fields, whenEmpty: string): NodeSelec
   return { setFields, errors }
 }
 
-/** Validates one device of a slice. On update, its capacities and taints are validated only if they changed. */
-function validateDevice(
-  path: string,
-  device: Fields,
-  before: Fields | undefined,
-  perDevice: boolean,
-  errors: OrderedErrors,
-): void {
+function validateDevice(path: string, device: Fields, context: StrategyContext, errors: OrderedErrors): void {
   errors.add(...checked(`${path}.name`, stringAt(device, 'name'), isDNSLabel))
   const [attributes, capacities] = [membersOf(device, 'attributes'), membersOf(device, 'capacity')]
   const count = attributes.length + capacities.length
   if (count > MAX_MEMBERS) {
     errors.add(invalid(path, count, `the total number of attributes and capacities must not exceed ${MAX_MEMBERS}`))
   }
+  const values = attributes.reduce((sum, [, attribute]) => sum + countValues(attribute), 0)
+  if (values > MAX_VALUES)
+    errors.add(invalid(path, values, `the total number of attribute values must not exceed ${MAX_VALUES}`))
   for (const [name, attribute] of attributes) {
     errors.add(...validateDeviceQualifiedName(`${path}.attributes`, name))
-    validateAttribute(`${path}.attributes[${name}]`, attribute, errors)
+    validateAttribute(`${path}.attributes[${name}]`, attribute, context, errors)
   }
-  if (before === undefined || !semanticEqual(before['capacity'], device['capacity'])) {
-    for (const [name, capacity] of capacities) {
-      errors.add(...validateDeviceQualifiedName(`${path}.capacity`, name))
-      errors.add(
-        ...validateCapacity(`${path}.capacity[${name}]`, capacity, isTrueAt(device, 'allowMultipleAllocations')),
-      )
-    }
+  for (const [name, capacity] of capacities) {
+    errors.add(...validateDeviceQualifiedName(`${path}.capacity`, name))
+    errors.add(...validateCapacity(`${path}.capacity[${name}]`, capacity, isTrueAt(device, 'allowMultipleAllocations')))
   }
   const taints = listAt(device, 'taints')
-  if (before === undefined || !semanticEqual(before['taints'], taints)) {
-    if (taints.length > MAX_TAINTS) errors.add(tooMany(`${path}.taints`, taints.length, MAX_TAINTS))
-    else taints.forEach((taint, i) => validateDeviceTaint(`${path}.taints[${i}]`, taint, errors))
-  }
+  if (taints.length > MAX_TAINTS) errors.add(tooMany(`${path}.taints`, taints.length, MAX_TAINTS))
+  else taints.forEach((taint, i) => validateDeviceTaint(`${path}.taints[${i}]`, taint, errors))
   const consumed = listAt(device, 'consumesCounters')
   validateSet(`${path}.consumesCounters`, consumed, MAX_CONSUMPTIONS, 'counterSet', errors, (at, consumption) =>
     validateCounters(at, consumption, 'counterSet', errors),
   )
-  validateNodeSelection(path, device, perDevice, errors)
   validateBindingConditions(path, device, errors)
 }
 
@@ -236,18 +218,4 @@ function validateNodeSelection(path: string, device: Fields, perDevice: boolean,
 
 function membersOf(parent: Fields, name: string): [name: string, value: Fields][] {
   return Object.entries(fieldsAt(parent, name) ?? {}) as [string, Fields][]
-}
-
-function validateAttribute(path: string, attribute: Fields, errors: OrderedErrors): void {
-  const [text, version] = [stringAt(attribute, 'string'), stringAt(attribute, 'version')]
-  if (utf8Length(text) > MAX_VALUE_LENGTH) errors.add(tooLong(`${path}.string`, MAX_VALUE_LENGTH))
-  if (isSet(attribute, 'version') && !SEMVER.test(version)) {
-    errors.add(invalid(`${path}.version`, version, 'must be a string compatible with semver.org spec 2.0.0'))
-  }
-  if (utf8Length(version) > MAX_VALUE_LENGTH) errors.add(tooLong(`${path}.version`, MAX_VALUE_LENGTH))
-  const given = VALUES.filter((name) => isSet(attribute, name))
-  if (given.length === 0) errors.declared(invalid(path, '', `must specify one of: ${ANY_VALUE}`))
-  if (given.length > 1) {
-    errors.declared(invalid(path, `{${given.join(', ')}}`, `must specify exactly one of: ${ANY_VALUE}`))
-  }
 }

@@ -54,8 +54,7 @@ export const priorityClass: KindRecord = {
     return errors
   },
   validateUpdate(object, current) {
-    const changed = (numberAt(object, 'value') ?? 0) !== (numberAt(current, 'value') ?? 0)
-    const errors = changed ? [forbidden('value', 'may not be changed in an update.')] : []
+    const errors = immutable('value', numberAt(object, 'value') ?? 0, numberAt(current, 'value') ?? 0)
     return [...errors, ...immutable('preemptionPolicy', object['preemptionPolicy'], current['preemptionPolicy'])]
   },
 }

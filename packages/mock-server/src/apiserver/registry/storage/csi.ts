@@ -101,9 +101,8 @@ export const csiDriver: KindRecord = {
     const [spec, before] = [specOf(object), specOf(current)]
     return [
       ...validateDriver(object),
-      // Upstream's error misspells the field as `attachedRequired`.
-      ...immutable('spec.attachedRequired', spec['attachRequired'], before['attachRequired']),
-      ...immutable('spec.volumeLifecycleModes', spec['volumeLifecycleModes'], before['volumeLifecycleModes']),
+      ...immutable('spec.attachRequired', spec['attachRequired'], before['attachRequired']),
+      ...declaredImmutable('spec.volumeLifecycleModes', spec['volumeLifecycleModes'], before['volumeLifecycleModes']),
     ]
   },
   warnings(object, current) {
@@ -220,6 +219,7 @@ function validateVolumeError(path: string, error: Fields | undefined): FieldErro
 export const csiNode: KindRecord = {
   group: 'storage.k8s.io',
   resource: 'csinodes',
+  gatedFields: { CSIControllerGetNodeInfo: ['spec.driverRegistrations'] },
   allowUnconditionalUpdate: false,
   answersDeleted: true,
   statusKeepsMetadata: true,
@@ -287,10 +287,10 @@ export const csiStorageCapacity: KindRecord = {
 }
 
 function validateCapacity(object: KubeObject): FieldError[] {
-  const capacity = stringAt(object, 'capacity')
+  const [capacity, className] = [stringAt(object, 'capacity'), stringAt(object, 'storageClassName')]
   return [
     ...validateLabelSelector('nodeTopology', fieldsAt(object, 'nodeTopology')),
-    ...checked('storageClassName', stringAt(object, 'storageClassName'), isDNSSubdomain),
+    ...(className === '' ? [required('storageClassName', '')] : checked('storageClassName', className, isDNSSubdomain)),
     ...(capacity === '' ? [] : nonNegativeQuantity('capacity', capacity)),
   ]
 }

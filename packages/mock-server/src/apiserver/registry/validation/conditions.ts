@@ -1,4 +1,5 @@
 import {
+  declared,
   duplicate,
   invalid,
   notSupported,
@@ -32,7 +33,7 @@ export function validateConditions(path: string, status: Fields | undefined): Fi
   const repeated = duplicateIndexes(types)
   return conditions.flatMap((condition, i) => {
     const at = `${path}[${i}]`
-    const errors = repeated.has(i) ? [duplicate(at, types[i])] : []
+    const errors = repeated.has(i) ? [declared(duplicate(at, condition))] : []
     return [...errors, ...validateCondition(at, condition)]
   })
 }
@@ -41,14 +42,14 @@ function validateCondition(path: string, condition: Fields): FieldError[] {
   const [type, status] = [stringAt(condition, 'type'), stringAt(condition, 'status')]
   const [reason, message] = [stringAt(condition, 'reason'), stringAt(condition, 'message')]
   const generation = int64At(condition, 'observedGeneration') ?? 0
-  const errors = type === '' ? [required(`${path}.type`, 'is required')] : qualifiedName(`${path}.type`, type)
-  if (status === '') errors.push(required(`${path}.status`, ''))
-  else if (!STATUSES.includes(status)) errors.push(notSupported(`${path}.status`, status, STATUSES))
+  const errors = type === '' ? [declared(required(`${path}.type`, ''))] : qualifiedName(`${path}.type`, type)
+  if (status === '') errors.push(declared(required(`${path}.status`, '')))
+  else if (!STATUSES.includes(status)) errors.push(declared(notSupported(`${path}.status`, status, STATUSES)))
   if (generation < 0) {
-    errors.push(invalid(`${path}.observedGeneration`, generation, 'must be greater than or equal to zero'))
+    errors.push(declared(invalid(`${path}.observedGeneration`, generation, 'must be greater than or equal to 0')))
   }
-  if (!isSet(condition, 'lastTransitionTime')) errors.push(required(`${path}.lastTransitionTime`, ''))
-  if (reason === '') errors.push(required(`${path}.reason`, ''))
+  if (!isSet(condition, 'lastTransitionTime')) errors.push(declared(required(`${path}.lastTransitionTime`, '')))
+  if (reason === '') errors.push(declared(required(`${path}.reason`, '')))
   else {
     if (!reasonPattern.test(reason)) errors.push(invalid(`${path}.reason`, reason, REASON_ERROR))
     if (utf8Length(reason) > 1024) errors.push(tooLong(`${path}.reason`, 1024))

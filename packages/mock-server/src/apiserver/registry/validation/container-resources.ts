@@ -4,6 +4,7 @@ import { Quantity } from '../../../lib/go/quantity.ts'
 import { checked, isDNSLabel } from '../../../lib/validation/names.ts'
 import {
   isHugePages,
+  isLimitOnly,
   isOvercommitAllowed,
   validateContainerResourceName,
   validateResourceQuantity,
@@ -28,6 +29,12 @@ export function validateResourceRequirements(
     errors.push(...validateAmount(`${path}.limits[${name}]`, name, text, checkName))
   for (const [name, text] of Object.entries(requests)) {
     errors.push(...validateAmount(`${path}.requests[${name}]`, name, text, checkName))
+    if (isLimitOnly(name)) {
+      const at = `${path}.requests[${name}]`
+      if (checkName(at, name).length === 0)
+        errors.push(forbidden(at, `${name} may only be specified in limits, not requests`))
+      continue
+    }
     const limit = limits[name]
     if (limit === undefined) {
       if (!isOvercommitAllowed(name)) {

@@ -29,7 +29,7 @@ export interface PodContext {
   readonly gracePeriod: number | bigint | undefined
   readonly restartPolicy: string
   readonly hostUsers: boolean
-  readonly os: string
+  readonly os: string | undefined
 }
 
 /** Validates a pod's regular containers (`validateContainers`). */

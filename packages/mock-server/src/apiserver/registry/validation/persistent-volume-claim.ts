@@ -36,7 +36,7 @@ export function validateStorage(path: string, text: string): FieldError[] {
 export function claimWarnings(path: string, spec: Fields): string[] {
   return ['requests', 'limits'].flatMap((list) => {
     const text = mapAt(fieldsAt(spec, 'resources'), list)['storage']
-    if (text === undefined || Quantity.parse(text).milliValue % 1000n === 0n) return []
+    if (text === undefined || Quantity.parse(text).isInteger) return []
     return [`${path}.resources.${list}[storage]: fractional byte value "${text}" is invalid, must be an integer`]
   })
 }

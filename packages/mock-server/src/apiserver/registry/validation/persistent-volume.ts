@@ -50,9 +50,9 @@ export function validateVolumeSpec(path: string, spec: Fields, volume: string): 
     errors.push(notSupported(`${path}.capacity`, isSet(spec, 'capacity') ? capacity : null, ['storage']))
   }
   for (const name of names) {
-    const value = Quantity.parse(capacity[name]!).value
+    const value = Quantity.parse(capacity[name]!)
     const at = `${path}.capacity[${name}]`
-    if (value < 0n) errors.push(invalid(at, Number(value), 'must be a valid resource quantity'))
+    if (value.nano < 0n) errors.push(invalid(at, String(value), 'must be a valid resource quantity'))
     errors.push(...validateStorage(at, capacity[name]!))
   }
   const reclaim = stringAt(spec, 'persistentVolumeReclaimPolicy')

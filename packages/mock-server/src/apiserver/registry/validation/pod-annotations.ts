@@ -41,6 +41,20 @@ export function validatePodAnnotations(
   return errors
 }
 
+/** Rejects changes to the annotations that are fixed when a pod is created (`ValidatePodSpecificAnnotationUpdates`). */
+export function validatePodAnnotationsUpdate(
+  annotations: Readonly<Record<string, string>>,
+  before: Readonly<Record<string, string>>,
+): FieldError[] {
+  return Object.keys({ ...before, ...annotations }).flatMap((key) => {
+    const isAppArmor = key.startsWith(APP_ARMOR_ANNOTATION)
+    if (annotations[key] === before[key] || (!isAppArmor && key !== 'kubernetes.io/config.mirror')) return []
+    const change = before[key] === undefined ? 'add' : 'remove or update'
+    const what = isAppArmor ? 'AppArmor annotations' : 'mirror pod annotation'
+    return [forbidden(`metadata.annotations[${key}]`, `may not ${change} ${what}`)]
+  })
+}
+
 /** Whether any annotation sets an AppArmor profile. */
 export function hasAppArmorAnnotation(annotations: Readonly<Record<string, string>>): boolean {
   for (const key in annotations) if (key.startsWith(APP_ARMOR_ANNOTATION)) return true

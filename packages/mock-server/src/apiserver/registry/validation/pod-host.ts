@@ -1,6 +1,6 @@
 import { forbidden, invalid, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, isTrueAt, listAt, numberAt, type Fields } from '../../resources/fields.ts'
-import { allowsPrivileged } from './capabilities.ts'
+import { allowsPrivileged } from '../../../lib/validation/capabilities.ts'
 import { containersOf } from './pod-containers.ts'
 
 /**

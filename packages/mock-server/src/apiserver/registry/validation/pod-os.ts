@@ -46,5 +46,8 @@ export function validateOS(path: string, spec: Fields): FieldError[] {
   const ofContexts = contexts.flatMap(({ at, context }) =>
     LINUX_CONTEXT.filter((field) => isSet(context, field)).map((field) => `${at}.${field}`),
   )
-  return [...ofPod, ...ofContexts].map((field) => forbidden(field, 'cannot be set for a windows pod'))
+  const withSwap = [{ at: path, container: spec }, ...containersOf(path, spec)]
+    .filter(({ container }) => isSet(fieldsAt(fieldsAt(container, 'resources'), 'limits'), 'swap'))
+    .map(({ at }) => `${at}.resources.limits[swap]`)
+  return [...ofPod, ...withSwap, ...ofContexts].map((field) => forbidden(field, 'cannot be set for a windows pod'))
 }

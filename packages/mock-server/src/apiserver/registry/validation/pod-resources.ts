@@ -5,6 +5,7 @@ import { fieldsAt, isSet, listAt, mapAt, stringAt, type Fields } from '../../res
 import { validateResourceRequirements } from './container-resources.ts'
 import { checked, isDNSLabel, isDNSSubdomain } from '../../../lib/validation/names.ts'
 import { validatePodResourceName } from './resource-names.ts'
+import { capabilities } from '../../../lib/validation/capabilities.ts'
 
 /** Validates a pod's `resourceClaims` (`validatePodResourceClaims`). */
 export function validateResourceClaims(path: string, claims: readonly Fields[]): FieldError[] {
@@ -42,13 +43,21 @@ export function validateResourceClaims(path: string, claims: readonly Fields[]):
 }
 
 /** Validates pod-level resources, and checks them against the containers' resources (`validatePodResources`). */
-export function validatePodResources(path: string, spec: Fields, claimNames: ReadonlySet<string>): FieldError[] {
+export function validatePodResources(specPath: string, spec: Fields, claimNames: ReadonlySet<string>): FieldError[] {
   const resources = fieldsAt(spec, 'resources')
   if (resources === undefined) return []
+  const path = `${specPath}.resources`
+  if (stringAt(fieldsAt(spec, 'os'), 'name') === 'windows') return [forbidden(path, 'may not be set for a windows pod')]
+  const { enabled, storedPodSpec } = capabilities()
   const errors: FieldError[] = []
   if (isSet(resources, 'claims'))
     errors.push(forbidden(`${path}.claims`, 'claims may not be set for Resources at pod-level'))
   errors.push(...validateResourceRequirements(path, resources, claimNames, validatePodResourceName))
+  if (
+    isSet(fieldsAt(resources, 'limits'), 'pids') &&
+    !isSet(fieldsAt(fieldsAt(storedPodSpec, 'resources'), 'limits'), 'pids')
+  )
+    errors.push(forbidden(`${path}.limits[pids]`, 'requires the PerPodPIDLimit feature gate'))
   const requests = mapAt(resources, 'requests')
   for (const [name, total] of Object.entries(containerRequests(spec))) {
     const own = requests[name]
@@ -57,17 +66,28 @@ export function validatePodResources(path: string, spec: Fields, claimNames: Rea
       errors.push(invalid(`${path}.requests[${name}]`, own, text))
     }
   }
-  const limits = mapAt(resources, 'limits')
-  for (const [index, container] of listAt(spec, 'containers').entries()) {
-    for (const [name, text] of Object.entries(mapAt(fieldsAt(container, 'resources'), 'limits'))) {
-      const limit = limits[name]
-      if (limit !== undefined && Quantity.parse(text).compare(Quantity.parse(limit)) > 0) {
-        const where = `${path}.containers[${index}][${name}].limits`
-        errors.push(invalid(where, text, `must be less than or equal to pod limits of ${limit}`))
-      }
-    }
-  }
+  errors.push(...limitsAbovePod(spec, 'containers', (i, name) => `${path}.containers[${i}][${name}].limits`))
+  const ofInitContainers = (one: Fields | undefined): FieldError[] =>
+    limitsAbovePod(one, 'initContainers', (i, name) => `${specPath}.initContainers[${i}].resources.limits[${name}]`)
+  if (enabled('PodLevelResourcesFixInitContainerLimits') && ofInitContainers(storedPodSpec).length === 0)
+    errors.push(...ofInitContainers(spec))
   return errors
+}
+
+/** Returns an error for each limit that exceeds the pod's, in one list of containers. */
+function limitsAbovePod(
+  spec: Fields | undefined,
+  list: string,
+  pathOf: (index: number, name: string) => string,
+): FieldError[] {
+  const limits = mapAt(fieldsAt(spec, 'resources'), 'limits')
+  return listAt(spec, list).flatMap((container, index) =>
+    Object.entries(mapAt(fieldsAt(container, 'resources'), 'limits')).flatMap(([name, text]) => {
+      const limit = limits[name]
+      if (limit === undefined || Quantity.parse(text).compare(Quantity.parse(limit)) <= 0) return []
+      return [invalid(pathOf(index, name), text, `must be less than or equal to pod limits of ${limit}`)]
+    }),
+  )
 }
 
 /**

@@ -21,6 +21,7 @@ import { validatePodResources, validateResourceClaims } from './pod-resources.ts
 import { validateAffinity, validateSpread, validateTolerations } from './scheduling.ts'
 import { validatePodSecurityContext } from './security-context.ts'
 import { validateVolumes } from './volumes.ts'
+import { validatePodNetwork } from './pod-network.ts'
 
 const MAX_INT32 = 2 ** 31 - 1
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None']
@@ -38,7 +39,7 @@ export function validatePodSpec(path: string, spec: Fields, meta: ObjectMeta | u
     gracePeriod,
     restartPolicy: stringAt(spec, 'restartPolicy'),
     hostUsers: spec['hostUsers'] !== false,
-    os: stringAt(fieldsAt(spec, 'os'), 'name'),
+    os: isSet(spec, 'os') ? stringAt(fieldsAt(spec, 'os'), 'name') : undefined,
   }
   errors.push(...validateResourceClaims(`${path}.resourceClaims`, listAt(spec, 'resourceClaims')))
   const containers = listAt(spec, 'containers')
@@ -49,7 +50,7 @@ export function validatePodSpec(path: string, spec: Fields, meta: ObjectMeta | u
   errors.push(
     ...validateEphemeralContainers(`${path}.ephemeralContainers`, ephemeral, [...containers, ...initContainers], pod),
   )
-  errors.push(...validatePodResources(`${path}.resources`, spec, pod.claimNames))
+  errors.push(...validatePodResources(path, spec, pod.claimNames))
   errors.push(...validateHostNetworkPorts(path, spec, meta !== undefined))
   errors.push(...oneOf(`${path}.restartPolicy`, pod.restartPolicy, ['Always', 'OnFailure', 'Never']))
   errors.push(...oneOf(`${path}.dnsPolicy`, stringAt(spec, 'dnsPolicy'), DNS_POLICIES))
@@ -67,6 +68,7 @@ export function validatePodSpec(path: string, spec: Fields, meta: ObjectMeta | u
     ...validateHostUsers(path, spec),
     ...validateHostProcesses(path, spec),
     ...validateHostnameOverride(path, spec),
+    ...validatePodNetwork(path, spec),
     ...validateNames(path, spec),
   )
   const deadline = int64At(spec, 'activeDeadlineSeconds')

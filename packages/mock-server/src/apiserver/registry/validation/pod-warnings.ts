@@ -159,7 +159,7 @@ function repeated(items: readonly Fields[], field: string, path: string, what: s
 
 function fractionWarnings(amounts: Readonly<Record<string, string>>, name: string, path: string): string[] {
   const text = amounts[name]
-  if (text === undefined || Quantity.parse(text).milliValue % 1000n === 0n) return []
+  if (text === undefined || Quantity.parse(text).isInteger) return []
   return [`${path}[${name}]: fractional byte value ${goQuote(text)} is invalid, must be an integer`]
 }
 

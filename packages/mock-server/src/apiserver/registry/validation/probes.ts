@@ -5,6 +5,18 @@ import { isHTTPHeaderName } from '../../../lib/validation/names.ts'
 
 const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'] as const
 const SCHEMES = ['HTTP', 'HTTPS']
+const PROTOCOLS = ['HTTP1', 'HTTP2']
+const GRPC_MODES = ['Plaintext', 'TLS']
+const LINUX_SIGNALS = [
+  ...`ABRT ALRM BUS CHLD CLD CONT FPE HUP ILL INT IO IOT KILL PIPE POLL PROF PWR QUIT SEGV STKFLT STOP SYS TERM TRAP TSTP
+    TTIN TTOU URG USR1 USR2 VTALRM WINCH XCPU XFSZ RTMIN RTMAX`.split(/\s+/),
+  ...Array.from({ length: 15 }, (_, i) => `RTMIN+${i + 1}`),
+  ...Array.from({ length: 14 }, (_, i) => `RTMAX-${i + 1}`),
+].map((name) => `SIG${name}`)
+const STOP_SIGNALS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['linux', LINUX_SIGNALS.toSorted()],
+  ['windows', ['SIGKILL', 'SIGTERM']],
+])
 
 /** Validates a container's liveness, readiness and startup probes. */
 export function validateProbes(
@@ -51,17 +63,18 @@ export function validateLifecycle(
   path: string,
   lifecycle: Fields,
   gracePeriod: number | bigint | undefined,
-  os: string,
+  os: string | undefined,
 ): FieldError[] {
   const errors: FieldError[] = []
   for (const name of ['postStart', 'preStop']) {
     const handler = fieldsAt(lifecycle, name)
     if (handler !== undefined) errors.push(...validateHandler(`${path}.${name}`, handler, gracePeriod))
   }
-  if (isSet(lifecycle, 'stopSignal') && os === '') {
-    errors.push(forbidden(`${path}.stopSignal`, 'may not be set for containers with empty `spec.os.name`'))
-  }
-  return errors
+  if (!isSet(lifecycle, 'stopSignal')) return errors
+  const [at, signal] = [`${path}.stopSignal`, stringAt(lifecycle, 'stopSignal')]
+  if (os === undefined) return [...errors, forbidden(at, 'may not be set for containers with empty `spec.os.name`')]
+  const signals = STOP_SIGNALS.get(os)
+  return signals === undefined || signals.includes(signal) ? errors : [...errors, notSupported(at, signal, signals)]
 }
 
 function validateHandler(path: string, owner: Fields, gracePeriod: number | bigint | undefined): FieldError[] {
@@ -82,8 +95,13 @@ function validateAction(
     case 'exec':
       return stringsAt(action, 'command').length === 0 ? [required(`${path}.command`, '')] : []
     case 'tcpSocket':
-    case 'grpc':
       return portNumberOrName(`${path}.port`, action['port'])
+    case 'grpc': {
+      const errors = portNumberOrName(`${path}.port`, action['port'])
+      const mode = stringAt(action, 'mode')
+      if (!isSet(action, 'mode') || GRPC_MODES.includes(mode)) return errors
+      return [...errors, notSupported(`${path}.mode`, mode, GRPC_MODES)]
+    }
     case 'sleep': {
       const seconds = int64At(action, 'seconds') ?? 0
       if (gracePeriod === undefined || (seconds >= 0 && seconds <= gracePeriod)) return []
@@ -99,7 +117,15 @@ function validateAction(
         const name = stringAt(header, 'name')
         errors.push(...isHTTPHeaderName(name).map((text) => invalid(`${path}.httpHeaders`, name, text)))
       }
-      return errors
+      return [...errors, ...validateProtocol(path, action)]
     }
   }
+}
+
+function validateProtocol(path: string, action: Fields): FieldError[] {
+  const [protocol, host] = [stringAt(action, 'protocol'), stringAt(action, 'host')]
+  if (!isSet(action, 'protocol') || protocol === 'HTTP1') return []
+  if (protocol !== 'HTTP2') return [notSupported(`${path}.protocol`, protocol, PROTOCOLS)]
+  if (action['scheme'] !== 'HTTP') return [invalid(`${path}.protocol`, protocol, 'is only supported with HTTP (H2C)')]
+  return host === '' ? [] : [invalid(`${path}.host`, host, 'must be empty when `protocol` is "HTTP2"')]
 }

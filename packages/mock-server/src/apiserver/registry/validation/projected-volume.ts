@@ -2,15 +2,21 @@ import { forbidden, invalid, notSupported, required, type FieldError } from '@fr
 import { fieldsAt, int64At, isSet, listAt, mapAt, numberAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { validateLabelSelector } from '../../metadata/labels.ts'
 import { domainPrefixedKey } from '../../../lib/validation/names.ts'
-import { fileMode, nonReservedPath } from './paths.ts'
+import { nonReservedPath } from './paths.ts'
 import { maxExpiration, MIN_EXPIRATION, trustBundleNameProblems, validateSignerName } from './signer-name.ts'
-import { requiredFields, validateDownwardFile, validateKeyToPath } from './volume-files.ts'
+import {
+  requiredFields,
+  userId,
+  validateDownwardFile,
+  validateFileDefaults,
+  validateKeyToPath,
+} from './volume-files.ts'
 
 const KEY_TYPES = ['RSA3072', 'RSA4096', 'ECDSAP256', 'ECDSAP384', 'ECDSAP521', 'ED25519']
 
 /** Validates a projected volume (`validateProjectedVolumeSource`). */
 export function validateProjected(path: string, projected: Fields): FieldError[] {
-  const errors = fileMode(`${path}.defaultMode`, numberAt(projected, 'defaultMode'))
+  const errors = validateFileDefaults(path, projected)
   const used = new Set<string>()
   const claim = (file: string, value: string): void => {
     if (file === '') return
@@ -55,6 +61,7 @@ export function validateProjected(path: string, projected: Fields): FieldError[]
         default:
           errors.push(...validatePodCertificate(here, projection, claim))
       }
+      errors.push(...userId(`${here}.user`, int64At(projection, 'user')))
     }
     if (kinds.length > 1) errors.push(forbidden(at, 'may not specify more than 1 volume type per source'))
   }

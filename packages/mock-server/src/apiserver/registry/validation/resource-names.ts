@@ -21,12 +21,22 @@ const COUNTS = [
   'services.nodeports',
   'services.loadbalancers',
 ]
-const INTEGER = new Set(COUNTS)
+const INTEGER = new Set([...COUNTS, 'pids'])
 const QUOTA = new Set([...COMPUTE, ...COUNTS, 'requests.storage'])
 const STANDARD = new Set([...QUOTA, 'storage'])
 
 export function isHugePages(name: string): boolean {
   return name.startsWith('hugepages-')
+}
+
+/** Whether a pod can set this resource for all of its containers. */
+export function isPodLevelResource(name: string): boolean {
+  return POD_LEVEL.includes(name) || isHugePages(name)
+}
+
+/** Whether a resource has limits but no requests. Both need a feature gate that is off. */
+export function isLimitOnly(name: string): boolean {
+  return name === 'swap' || name === 'pids'
 }
 
 function isQuotaHugePages(name: string): boolean {
@@ -85,8 +95,9 @@ export function validateContainerResourceName(path: string, name: string): Field
 
 /** Validates the name of a pod-level resource. */
 export function validatePodResourceName(path: string, name: string): FieldError[] {
+  if (name === 'pids') return []
   const errors = validateResourceName(path, name)
-  if (errors.length > 0 || POD_LEVEL.includes(name) || isHugePages(name)) return errors
+  if (errors.length > 0 || isPodLevelResource(name)) return errors
   return [notSupported(path, name, ['cpu', 'hugepages-', 'memory'])]
 }
 
@@ -100,7 +111,8 @@ export function validateQuotaResourceName(path: string, name: string): FieldErro
 /** Validates a resource quantity. It must not be negative, and must be an integer for counts and extended resources. */
 export function validateResourceQuantity(path: string, name: string, text: string): FieldError[] {
   const errors = nonNegativeQuantity(path, text)
-  if ((INTEGER.has(name) || isExtendedResource(name)) && Quantity.parse(text).milliValue % 1000n !== 0n) {
+  const { isInteger, milliValue } = Quantity.parse(text)
+  if ((INTEGER.has(name) || isExtendedResource(name)) && !isInteger && milliValue % 1000n !== 0n) {
     errors.push(invalid(path, text, 'must be an integer'))
   }
   return errors

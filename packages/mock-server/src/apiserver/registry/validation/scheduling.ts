@@ -1,4 +1,5 @@
 import {
+  declared,
   duplicate,
   forbidden,
   invalid,
@@ -164,7 +165,7 @@ export function validateTolerations(path: string, tolerations: readonly Fields[]
     const operator = stringAt(toleration, 'operator')
     const value = stringAt(toleration, 'value')
     const effect = stringAt(toleration, 'effect')
-    if (key !== '') errors.push(...qualifiedName(`${at}.key`, key))
+    if (key !== '') errors.push(...qualifiedName(`${at}.key`, key).map(declared))
     else if (operator !== 'Exists') {
       const text = 'operator must be Exists when `key` is empty, which means "match all values and all keys"'
       errors.push(invalid(`${at}.operator`, operator, text))

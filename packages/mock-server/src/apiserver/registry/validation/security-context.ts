@@ -1,4 +1,5 @@
 import {
+  declared,
   duplicate,
   forbidden,
   invalid,
@@ -10,7 +11,7 @@ import {
 } from '@freshread/core/apiserver'
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import { fieldsAt, isSet, isTrueAt, listAt, int64At, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
-import { allowsPrivileged } from './capabilities.ts'
+import { allowsPrivileged } from '../../../lib/validation/capabilities.ts'
 import { checked, isDNSSubdomain, isUnixId } from '../../../lib/validation/names.ts'
 import { descendingPath } from './paths.ts'
 
@@ -122,6 +123,11 @@ function validateSeccomp(path: string, profile: Fields | undefined): FieldError[
         'can only be set when seccomp type is Localhost',
       ),
     )
+  // The type `OCI` needs a feature gate that is off, so only its relation to `oci` is validated.
+  if (isSet(profile, 'oci') !== (profile['type'] === 'OCI')) {
+    const rule = isSet(profile, 'oci') ? 'may only be specified' : 'must be specified'
+    errors.push(declared(invalid(`${path}.oci`, '', `${rule} when \`type\` is "OCI"`)))
+  }
   return errors
 }
 

@@ -21,6 +21,14 @@ export function validateKeyToPath(path: string, item: Fields): FieldError[] {
   ]
 }
 
+/** Validates the mode and the owner that a volume gives its files by default. */
+export function validateFileDefaults(path: string, source: Fields): FieldError[] {
+  return [
+    ...fileMode(`${path}.defaultMode`, numberAt(source, 'defaultMode')),
+    ...userId(`${path}.defaultUser`, int64At(source, 'defaultUser')),
+  ]
+}
+
 export function userId(path: string, user: number | bigint | undefined): FieldError[] {
   return user === undefined ? [] : isUnixId(user).map((text) => invalid(path, user, text))
 }
@@ -38,5 +46,9 @@ export function validateDownwardFile(path: string, file: Fields): FieldError[] {
   } else if (resource !== undefined)
     errors.push(...validateResourceFieldRef(`${path}.resourceFieldRef`, resource, true))
   else errors.push(required(path, 'one of fieldRef and resourceFieldRef is required'))
-  return [...errors, ...fileMode(`${path}.mode`, numberAt(file, 'mode'))]
+  return [
+    ...errors,
+    ...fileMode(`${path}.mode`, numberAt(file, 'mode')),
+    ...userId(`${path}.user`, int64At(file, 'user')),
+  ]
 }

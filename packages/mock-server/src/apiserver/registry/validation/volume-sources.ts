@@ -19,10 +19,10 @@ import {
   isDNSLabel,
   isDNSSubdomain,
 } from '../../../lib/validation/names.ts'
-import { descendingPath, fileMode, noBacksteps } from './paths.ts'
+import { descendingPath, noBacksteps } from './paths.ts'
 import { validateClaimSpec, validateClaimTemplateMeta } from './persistent-volume-claim.ts'
 import { validateProjected } from './projected-volume.ts'
-import { requiredFields, validateDownwardFile, validateKeyToPath } from './volume-files.ts'
+import { requiredFields, validateDownwardFile, validateFileDefaults, validateKeyToPath } from './volume-files.ts'
 
 const HOST_PATH_TYPES = [
   '',
@@ -64,9 +64,13 @@ const ISCSI_NAME = /^(iqn\.\d{4}-\d{2}\.([a-z0-9-.]*)(:.*)?|eui\.[0-9a-fA-F]{16}
 export function validateOneSource(path: string, kind: string, source: Fields, volume?: string): FieldError[] {
   switch (kind) {
     case 'emptyDir': {
-      const limit = stringAt(source, 'sizeLimit')
-      if (limit === '' || Quantity.parse(limit).nano >= 0n) return []
-      return [forbidden(`${path}.sizeLimit`, 'SizeLimit field must be a valid resource quantity')]
+      const [limit, mode] = [stringAt(source, 'sizeLimit'), numberAt(source, 'mode') ?? 0]
+      const errors: FieldError[] = []
+      if (limit !== '' && Quantity.parse(limit).nano < 0n)
+        errors.push(forbidden(`${path}.sizeLimit`, 'SizeLimit field must be a valid resource quantity'))
+      if (mode < 0 || mode > 0o1777)
+        errors.push(invalid(`${path}.mode`, mode, 'must be a number between 0 and 01777 (octal), both inclusive'))
+      return errors
     }
     case 'hostPath':
       return validateHostPath(path, source)
@@ -95,7 +99,7 @@ export function validateOneSource(path: string, kind: string, source: Fields, vo
       return requiredFields(path, source, ['claimName'])
     case 'downwardAPI':
       return [
-        ...fileMode(`${path}.defaultMode`, numberAt(source, 'defaultMode')),
+        ...validateFileDefaults(path, source),
         ...listAt(source, 'items').flatMap((file) => validateDownwardFile(path, file)),
       ]
     case 'projected':
@@ -159,10 +163,7 @@ export function validateNFS(path: string, source: Fields): FieldError[] {
 }
 
 function validateKeys(path: string, source: Fields, nameField: string): FieldError[] {
-  const errors = [
-    ...requiredFields(path, source, [nameField]),
-    ...fileMode(`${path}.defaultMode`, numberAt(source, 'defaultMode')),
-  ]
+  const errors = [...requiredFields(path, source, [nameField]), ...validateFileDefaults(path, source)]
   for (const [index, item] of listAt(source, 'items').entries())
     errors.push(...validateKeyToPath(`${path}.items[${index}]`, item))
   return errors

@@ -126,7 +126,7 @@ export function decodeProtobuf(
     const type = messageTypeOf(apiVersion, kind)
     if (type === undefined)
       throw new ProtobufError(
-        `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
+        `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:110"`,
       )
     return { apiVersion, kind, ...readMessage(type, raw) }
   } catch (error) {
