@@ -7,10 +7,11 @@ import { allowWarning, checkWarnings, recordWarnings } from '../../setup/warning
 import { readRecording } from './recordings.ts'
 import { NODES, runScenario } from './scenario.ts'
 import { scenarios } from './scenarios/index.ts'
+import { oracleVersion } from '../../support/real-server/files.ts'
 
 recordWarnings()
 const clock = new FakeClock()
-const kube = createKubeServer({ clock, cluster: { nodes: NODES } })
+const kube = createKubeServer({ clock, emulatedVersion: oracleVersion, cluster: { nodes: NODES } })
 afterEach(() => kube.reset().then(checkWarnings))
 after(() => kube.close().then(checkWarnings))
 

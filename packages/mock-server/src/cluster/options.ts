@@ -75,7 +75,7 @@ export interface ClusterDelays {
  * |---|---|
  * | ReplicaSet, ReplicationController | Adoption and release, deletion order and cost, `minReadySeconds`, `ReplicaFailure` |
  * | Deployment | Rolling update, recreate, pause, undo, proportional scaling, progress deadline, history limit |
- * | StatefulSet | Ordered and parallel pods, partition, `maxUnavailable`, `OnDelete`, undo, start ordinal, claim templates and retention |
+ * | StatefulSet | Ordered and parallel pods, partition, `maxUnavailable`, `OnDelete`, `Recreate`, undo, start ordinal, claim templates and retention |
  * | DaemonSet | Node selection and taints, `maxUnavailable`, `maxSurge`, `OnDelete`, undo |
  * | Job | Parallel and indexed, backoff (also per index), deadline, suspend, TTL, failure, success and replacement policies, `managedBy` |
  * | CronJob | Time zones (default UTC), concurrency policies, starting deadline, suspend, history limits |

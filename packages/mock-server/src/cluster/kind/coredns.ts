@@ -3,7 +3,7 @@ import type { ImageDefinition } from '../kubelet/container-api.ts'
 
 export const COREDNS_IMAGE = 'registry.k8s.io/coredns/coredns'
 /** The version that kubeadm 1.37 installs. */
-const VERSION = '1.14.6'
+const VERSION = '1.15.0'
 const LABELS = { 'k8s-app': 'kube-dns' }
 const PORTS = [
   { name: 'dns', port: 53, protocol: 'UDP' },

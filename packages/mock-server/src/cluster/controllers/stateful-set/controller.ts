@@ -1,4 +1,4 @@
-import { controllerOf } from '@freshread/client'
+import { controllerOf, findCondition, setCondition } from '@freshread/client'
 import type { ClusterContext } from '../../framework/component.ts'
 import { keyOf, type ControllerRevision, type Pod, type StatefulSet } from '../../framework/objects.ts'
 import { Dependents } from '../common/dependents.ts'
@@ -11,7 +11,7 @@ import { RevisionHistory, revisionLabelOf } from '../common/revision-history.ts'
 import { updateStatus } from '../common/status.ts'
 import { StatefulClaims } from './claims.ts'
 import { claimName, isCondemned, newStatefulPod, ordinalOf, podName } from './identity.ts'
-import { isBelowPartition, planStatefulSet } from './plan.ts'
+import { isBelowPartition, planStatefulSet, podsToRecreate } from './plan.ts'
 
 interface State {
   readonly set: StatefulSet
@@ -70,7 +70,7 @@ export function statefulSetController(context: ClusterContext): void {
     try {
       await managePods(state)
     } finally {
-      await updateStatus(context, 'statefulsets', set, statusOf(state))
+      await updateStatus(context, 'statefulsets', set, statusOf(state, context.clock.now()))
     }
     const inUse = new Set(pods.map(revisionLabelOf)).add(current.metadata.name)
     await history.truncate(
@@ -98,13 +98,18 @@ export function statefulSetController(context: ClusterContext): void {
   }
 }
 
-function statusOf({ set, pods, current, latest, availability }: State): StatefulSet['status'] {
+function statusOf(state: State, now: number): StatefulSet['status'] {
+  const { set, pods, current, latest, availability } = state
   const countAt = ({ metadata }: ControllerRevision): number =>
     pods.filter((pod) => !isDeleting(pod) && revisionLabelOf(pod) === metadata.name).length
   const updatedReplicas = countAt(latest)
   const readyReplicas = pods.filter(isPodReady).length
   const isRolledOut = [pods.length, updatedReplicas, readyReplicas].every((count) => count === set.spec.replicas)
+  const status = { conditions: set.status.conditions ?? [] }
+  const progress = recreateProgress(state, isRolledOut)
+  if (progress) setCondition({ status }, { type: 'Progressing', ...progress }, now)
   return {
+    ...status,
     observedGeneration: set.metadata.generation ?? 0,
     replicas: pods.length,
     readyReplicas,
@@ -115,4 +120,21 @@ function statusOf({ set, pods, current, latest, availability }: State): Stateful
     updateRevision: latest.metadata.name,
     collisionCount: set.status.collisionCount ?? 0,
   }
+}
+
+interface Progress {
+  readonly status: 'True' | 'False'
+  readonly reason: string
+  readonly message: string
+}
+
+/** Returns the new Progressing condition, which only the `Recreate` strategy has, from its first update on. */
+function recreateProgress({ set, pods, current, latest }: State, isRolledOut: boolean): Progress | undefined {
+  if (set.spec.updateStrategy?.type !== 'Recreate') return undefined
+  const inProgress = (message: string): Progress => ({ status: 'True', reason: 'RecreateInProgress', message })
+  if (podsToRecreate(set, pods, latest.metadata.name).length > 0) return inProgress('Deleting old revision pods')
+  const isUpdating = current.metadata.name !== latest.metadata.name
+  if (!isRolledOut) return isUpdating ? inProgress('Waiting for new-revision pods to be created') : undefined
+  if (!isUpdating && !findCondition(set, 'Progressing')) return undefined
+  return { status: 'False', reason: 'RecreateCompleted', message: 'All pods recreated successfully' }
 }

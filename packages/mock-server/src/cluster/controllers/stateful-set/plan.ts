@@ -19,7 +19,7 @@ export function isBelowPartition(set: StatefulSet, ordinal: number): boolean {
 
 /**
  * Plans which pods to create and delete. Scaling up comes first, then scaling down, then the rolling update. With
- * `OrderedReady`, each of these phases waits for the previous one.
+ * `OrderedReady`, each of these phases waits for the previous one. `Recreate` removes all outdated pods before any of them.
  */
 export function planStatefulSet(
   set: StatefulSet,
@@ -27,6 +27,9 @@ export function planStatefulSet(
   updateRevision: string,
   { isAvailable }: Availability,
 ): Plan {
+  const recreated = podsToRecreate(set, pods, updateRevision)
+  if (recreated.length > 0) return { create: [], remove: recreated }
+
   const isHealthy = (pod: Pod): boolean => isPodActive(pod) && isAvailable(pod)
   const isOrdered = set.spec.podManagementPolicy !== 'Parallel'
   const byOrdinal = new Map(pods.map((pod) => [ordinalOf(pod), pod]))
@@ -47,6 +50,12 @@ export function planStatefulSet(
   return { ...plan, remove: [...plan.remove, ...condemned, ...podsToUpdate(set, replicas, updateRevision, isHealthy)] }
 }
 
+/** Returns the pods that the `Recreate` strategy must delete or wait for. */
+export function podsToRecreate(set: StatefulSet, pods: readonly Pod[], updateRevision: string): Pod[] {
+  if (set.spec.updateStrategy?.type !== 'Recreate') return []
+  return pods.filter((pod) => revisionLabelOf(pod) !== updateRevision)
+}
+
 function podsToUpdate(
   set: StatefulSet,
   replicas: readonly Pod[],
@@ -55,10 +64,12 @@ function podsToUpdate(
 ): Pod[] {
   const { updateStrategy, replicas: desired = 0 } = set.spec
   if (updateStrategy?.type === 'OnDelete') return []
-  const maxUnavailable = Math.max(1, scaledValue(updateStrategy?.rollingUpdate?.maxUnavailable, desired, Math.floor))
-  const budget = Math.max(0, maxUnavailable - (desired - replicas.filter(isHealthy).length))
-  const outdated = replicas
-    .filter((pod) => revisionLabelOf(pod) !== updateRevision && !isBelowPartition(set, ordinalOf(pod)))
-    .toReversed()
+  // Pods below the partition count neither as unavailable nor toward a percentage.
+  const { partition = 0, maxUnavailable } = updateStrategy?.rollingUpdate ?? {}
+  const updatable = replicas.filter((pod) => !isBelowPartition(set, ordinalOf(pod)))
+  const wanted = Math.max(0, desired - partition)
+  const allowed = Math.max(1, scaledValue(maxUnavailable, wanted, Math.floor))
+  const budget = Math.max(0, allowed - (wanted - updatable.filter(isHealthy).length))
+  const outdated = updatable.filter((pod) => revisionLabelOf(pod) !== updateRevision).toReversed()
   return [...outdated.filter((pod) => !isHealthy(pod)), ...outdated.filter(isHealthy).slice(0, budget)]
 }
