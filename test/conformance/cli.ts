@@ -4,7 +4,7 @@
 //   pnpm conformance --record rv,lag-get [--base http://127.0.0.1:18080] [--show 5]
 // Records groups, scenarios or `all`. The real servers use the port of --base and the next five ports.
 //   pnpm conformance --record all --apiserver path/to/kube-apiserver
-// Records where another Kubernetes version's watch cache differs, into versions/.
+// Records where another Kubernetes version differs, into versions/.
 // --dir reads and writes recordings in another folder.
 import { replay } from './replay.ts'
 import { recordingsFolder } from './scenarios.ts'

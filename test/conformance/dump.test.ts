@@ -5,6 +5,7 @@ import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { builtInResources } from '../../packages/mock-server/src/apiserver/registry/catalogue.ts'
 import { loadScenarios } from './scenarios.ts'
+import { oracleVersion } from '../support/real-server/files.ts'
 
 /**
  * Matches manifests to skip: those that depend on an earlier step, and those with Go's zero time, which is written as
@@ -51,7 +52,11 @@ const admissionPlugins = Object.fromEntries(
 )
 
 async function withServer<T>(options: object, use: (server: KubeServer) => Promise<T>): Promise<T> {
-  const server = createKubeServer({ clock: new FakeClock(Date.UTC(2026, 11)), ...options })
+  const server = createKubeServer({
+    emulatedVersion: oracleVersion,
+    clock: new FakeClock(Date.UTC(2026, 11)),
+    ...options,
+  })
   return use(server).finally(() => server.close())
 }
 

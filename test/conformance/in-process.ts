@@ -3,6 +3,7 @@ import { createKubeServer, type AdmissionReview } from '@freshread/mock-server'
 import { respond, RESPONDER } from './engine/responder.ts'
 import type { Scenario, Target } from './engine/scenario.ts'
 import { adminToken, users } from '../support/real-server/users.ts'
+import { oracleVersion } from '../support/real-server/files.ts'
 
 /** The fake clock's step while a response is pending. It is much shorter than any delay that the recordings measure. */
 const STEP_MS = 20
@@ -21,15 +22,16 @@ export async function inProcessTarget(
     clientCA,
     serviceClusterIPRange,
     coldCaches = false,
+    emulatedVersion: recordedWith = oracleVersion,
   }: Partial<Scenario>,
-  emulatedVersion?: string,
+  emulatedVersion: string = recordedWith,
 ): Promise<Target & AsyncDisposable> {
   const clock = new FakeClock(Date.now())
   const server = createKubeServer({
     clock,
     allowPrivileged,
     coldCaches,
-    ...(emulatedVersion && { emulatedVersion }),
+    emulatedVersion,
     ...(serviceClusterIPRange && { serviceClusterIPRange }),
     ...(clientCA && { clientCA }),
     webhooks: { [RESPONDER]: (review, path) => respond(review, path) as AdmissionReview },

@@ -8,6 +8,7 @@ import openapiTS, { astToString, type OpenAPI3 } from 'openapi-typescript'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { widgetDefinition } from '../support/widgets.ts'
 import { loadScenarios } from './scenarios.ts'
+import { oracleVersion } from '../support/real-server/files.ts'
 
 /*
  * Checks the mock's OpenAPI schemas with generic tools that know nothing about Kubernetes. Set OPENAPI=all to check
@@ -15,7 +16,7 @@ import { loadScenarios } from './scenarios.ts'
  */
 const all = process.env['OPENAPI'] === 'all'
 
-const server = createKubeServer()
+const server = createKubeServer({ emulatedVersion: oracleVersion })
 beforeAll(() =>
   server.load(
     widgetDefinition(

@@ -45,6 +45,7 @@ function rank(group: string): number {
 
 /** Whether a scenario needs a server that was started with special options. */
 function needsOwnServer({
+  emulatedVersion,
   admissionPlugins,
   authorization,
   auditPolicy,
@@ -52,9 +53,15 @@ function needsOwnServer({
   clientCA,
   serviceClusterIPRange,
 }: Scenario): boolean {
-  return [admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA, serviceClusterIPRange].some(
-    (option) => option !== undefined,
-  )
+  return [
+    emulatedVersion,
+    admissionPlugins,
+    authorization,
+    auditPolicy,
+    allowPrivileged,
+    clientCA,
+    serviceClusterIPRange,
+  ].some((option) => option !== undefined)
 }
 
 function gatesText({ gates = {} }: Scenario): string {

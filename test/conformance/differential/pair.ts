@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createKubeServer, type KubeServer } from '@freshread/mock-server'
+import { oracleVersion } from '../../support/real-server/files.ts'
 
 /** A request that both servers get. */
 export interface PairRequest {
@@ -74,7 +75,11 @@ function isSettled(held: StoredCopies): boolean {
 /** A real server and a mock server that receive the same requests. */
 export class Pair implements AsyncDisposable {
   readonly #real: string
-  readonly #ours: KubeServer = createKubeServer({ webhooks: {}, allowPrivileged: false })
+  readonly #ours: KubeServer = createKubeServer({
+    emulatedVersion: oracleVersion,
+    webhooks: {},
+    allowPrivileged: false,
+  })
 
   /** @param real the URL of the real server, which must hold no objects that a new mock server lacks */
   constructor(real: string) {

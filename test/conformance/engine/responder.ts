@@ -156,7 +156,8 @@ function sorted(value: unknown): unknown {
 
 /** Returns the response of the webhook at `path`. */
 export function respond({ kind, apiVersion, request }: Review, path: string): unknown {
-  const [name = '', ...args] = path.split('/').slice(1).map(decodeURIComponent)
+  // kube-apiserver 1.38 escapes the path of a webhook's URL a second time.
+  const [name = '', ...args] = decodeURIComponent(path).split('/').slice(1).map(decodeURIComponent)
   if (Object.hasOwn(INVALID_RESPONSES, name)) return INVALID_RESPONSES[name]
   if (kind === 'ConversionReview') {
     const { uid, objects, desiredAPIVersion } = request!

@@ -5,6 +5,8 @@ export interface Scenario {
   readonly name: string
   /** Describes the behaviour that the scenario checks. */
   readonly about?: string
+  /** The last version that can run the scenario, if the oracle has locked one of `gates`. It is recorded only there. */
+  readonly emulatedVersion?: string
   /** Feature gates the server must have been started with. */
   readonly gates?: Readonly<Record<string, boolean>>
   /** Admission plugins to enable or disable, overriding the recordings' defaults. */

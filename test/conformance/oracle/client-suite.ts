@@ -33,7 +33,7 @@ for (const apiServer of binaries) {
     const server = new RealServer({ apiServer, authorization: 'RBAC' })
     try {
       await server.start()
-      if (!runSuite(file, server)) failed.push(file)
+      if (!runSuite(file, server, version)) failed.push(file)
     } finally {
       await server.stop()
     }
@@ -43,7 +43,7 @@ for (const apiServer of binaries) {
   if (!passed) process.exitCode = 1
 }
 
-function runSuite(suite: string, { base, secureBase, controlBase }: RealServer): boolean {
+function runSuite(suite: string, { base, secureBase, controlBase }: RealServer, version: string): boolean {
   const env = {
     ...process.env,
     FRESHREAD_REAL_BEHAVIOURS: '1',
@@ -52,6 +52,7 @@ function runSuite(suite: string, { base, secureBase, controlBase }: RealServer):
     KUBE_API: base,
     KUBE_TLS_API: secureBase,
     KUBE_CONTROL: controlBase,
+    KUBE_VERSION: /1\.\d+/.exec(version)?.[0],
   }
   const args = ['run', '--testTimeout=120000', `--testNamePattern=${values.test}`, suite]
   return spawnSync(join(root, 'node_modules/.bin/vitest'), args, { cwd: root, env, stdio: 'inherit' }).status === 0

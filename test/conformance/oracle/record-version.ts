@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { differences } from '../engine/compare.ts'
 import { runScenario } from '../engine/run-scenario.ts'
-import type { Answer, Scenario } from '../engine/scenario.ts'
+import type { Answer } from '../engine/scenario.ts'
 import type { Recording } from '../scenarios.ts'
-import { cacheScenarios, loadVersion, versionFile, withOverrides } from '../versions/recordings.ts'
+import { versionScenarios, loadVersion, versionFile, withOverrides } from '../versions/recordings.ts'
 import { RealServer } from '../../support/real-server/real-server.ts'
 
 /**
@@ -24,12 +24,13 @@ export async function recordVersion(apiServer: string, names: readonly string[])
   if (version === undefined) throw new Error(`${apiServer} --version printed no Kubernetes version: ${printed}`)
   const known = loadVersion(version)?.scenarios ?? {}
   // Drops the recordings of scenarios that no longer exist.
-  const current = new Set(cacheScenarios(version).map(({ name }) => name))
+  const current = new Set(versionScenarios(version).map(({ name }) => name))
   const scenarios = Object.fromEntries(Object.entries(known).filter(([name]) => current.has(name)))
-  const wanted = cacheScenarios(version).filter(({ name, group }) =>
+  const wanted = versionScenarios(version).filter(({ name, group }) =>
     ['all', name, group].some((one) => names.includes(one)),
   )
-  if (wanted.length === 0) throw new Error(`No watch cache scenario or group is called ${names.join(' or ')}`)
+  if (wanted.length === 0)
+    throw new Error(`Kubernetes ${version} has no scenario or group called ${names.join(' or ')}`)
 
   const pending = new Map(wanted.map((one) => [one, [withOverrides(one, scenarios[one.name])]]))
   for (let pass = 0; pass < MAX_PASSES; pass++) {
@@ -53,7 +54,7 @@ export async function recordVersion(apiServer: string, names: readonly string[])
 async function* runAll(apiServer: string, scenarios: readonly Recording[]): AsyncGenerator<[Recording, Answer[]]> {
   const batches = Map.groupBy(scenarios, (one) => (needsOwnServer(one) ? one.name : JSON.stringify(one.gates)))
   for (const batch of batches.values()) {
-    const server = new RealServer({ apiServer, gates: batch[0]!.gates ?? {} })
+    const server = new RealServer({ ...batch[0]!, apiServer })
     try {
       await server.start()
       for (const scenario of batch) {
@@ -70,7 +71,9 @@ async function* runAll(apiServer: string, scenarios: readonly Recording[]): Asyn
   }
 }
 
-function needsOwnServer({ steps }: Scenario): boolean {
+function needsOwnServer({ group, steps }: Recording): boolean {
+  // The scenarios of these groups share a namespace, or count on having the server to themselves.
+  if (['cache', 'sharding', 'gates', 'ungated'].includes(group)) return true
   return steps.some((step) => {
     if ('control' in step) return step.control === 'compact' || step.control === 'restart'
     return 'path' in step && !step.path.includes('/namespaces')

@@ -31,9 +31,10 @@ export async function recordAll({ names, dir, base, show }: RecordOptions): Prom
   const recordings = new Map(loadScenarios(dir).map((recording) => [recording.name, recording]))
   const written = new Map((await writtenScenarios()).map((scenario) => [scenario.name, scenario]))
   const scenarios = [...new Map([...recordings, ...written]).values()].filter(
-    ({ name, group }) => names.includes('all') || names.includes(group) || names.includes(name),
+    ({ name, group, emulatedVersion }) =>
+      emulatedVersion === undefined && (names.includes('all') || names.includes(group) || names.includes(name)),
   )
-  if (scenarios.length === 0) throw new Error(`no group or scenario is called ${names.join(' or ')}`)
+  if (scenarios.length === 0) throw new Error(`the oracle has no group or scenario called ${names.join(' or ')}`)
   const port = base === undefined ? defaultPort : Number(new URL(base).port)
   const folder = runFolder(port)
   mkdirSync(folder, { recursive: true })

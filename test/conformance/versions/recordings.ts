@@ -11,21 +11,22 @@ export interface VersionRecording {
   readonly scenarios: Record<string, readonly Answer[]>
 }
 
+const NEWER_GROUPS = ['cache', 'lag429', 'sharding', 'gates', 'ungated']
+
 /**
- * The scenarios that are about the watch cache and apply to a version such as `1.31`. A scenario that has no main
+ * The scenarios that are recorded on a version such as `1.31`. Every version has those about resource versions. From
+ * 1.37 on, `NEWER_GROUPS` add the rest of the watch cache, and what is stored and valid. A scenario that has no main
  * recording has an empty `expect`.
  */
-export function cacheScenarios(version: string): Recording[] {
+export function versionScenarios(version: string): Recording[] {
   const minor = Number(version.split('.')[1])
-  const groups = ['rv', 'lag', 'watch', 'restart', 'versions', ...(minor >= 37 ? ['lag429'] : [])]
+  const groups = ['rv', 'lag', 'watch', 'restart', 'versions', ...(minor >= 37 ? NEWER_GROUPS : [])]
   const main = groups
     .flatMap((group) => loadScenarios(join(recordingsFolder, group)).map((one) => ({ ...one, group })))
-    // Skip this scenario, because it lists the kinds of 1.37, and the mock's kinds do not follow the emulated version.
+    // Skip this scenario, because it lists the oracle's kinds, and the mock's kinds do not follow the emulated version.
     .filter(({ name }) => name !== 'bookmarks-of-kinds')
-  if (minor < 38) return main
-  // `lag429-writes` uses the result of a write that gets 429 from 1.38.
-  const runnable = main.filter(({ name }) => name !== 'lag429-writes')
-  return [...runnable, ...scenarios138.map((one) => ({ ...one, expect: [] }))]
+    .filter(({ emulatedVersion = version }) => emulatedVersion === version)
+  return minor < 38 ? main : [...main, ...scenarios138.map((one) => ({ ...one, expect: [] }))]
 }
 
 export function versionFile(version: string): string {

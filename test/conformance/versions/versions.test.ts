@@ -8,7 +8,7 @@ import { runScenario } from '../engine/run-scenario.ts'
 import type { Scenario } from '../engine/scenario.ts'
 import { inProcessTarget } from '../in-process.ts'
 import gapsByReason from './known-gaps.json' with { type: 'json' }
-import { cacheScenarios, loadVersion, withOverrides } from './recordings.ts'
+import { versionScenarios, loadVersion, withOverrides } from './recordings.ts'
 
 async function run(scenario: Scenario, version: string) {
   await using target = await inProcessTarget(scenario, version)
@@ -27,7 +27,7 @@ it('lists only gaps of recorded scenarios', () => {
 describe.each(emulatedVersions.filter(loadVersion))('recordings of a real kube-apiserver %s', (version) => {
   const recorded = loadVersion(version)!.scenarios
 
-  it.each(cacheScenarios(version))('$name', async (scenario) => {
+  it.each(versionScenarios(version))('$name', async (scenario) => {
     expect(recorded).toHaveProperty([scenario.name])
     const real = withOverrides(scenario, recorded[scenario.name])
     const ours = await run(scenario, version)
@@ -43,7 +43,7 @@ describe.each(emulatedVersions.filter(loadVersion))('recordings of a real kube-a
 
 // These expectations come from k8s.io/apiserver v0.38.0 (cacher/delegator.go, txn_delegator.go, registry/store.go).
 describe('1.38, by its source', () => {
-  const scenario = (name: string) => cacheScenarios('1.38').find((one) => one.name === name)!
+  const scenario = (name: string) => versionScenarios('1.38').find((one) => one.name === name)!
 
   it.each([false, true])('waits for a frozen cache (429 gate: %s)', async (skip) => {
     const gates = { ConsistentListFromCacheSkipTimeoutFallback: skip }
@@ -71,11 +71,12 @@ describe('1.38, by its source', () => {
     )
   })
 
-  it.each(cacheScenarios('1.38').filter(({ group }) => group === 'watch'))(
+  it.each(versionScenarios('1.38').filter(({ group }) => group === 'watch'))(
     'sends the events of 1.37 in $name',
     async (one) => {
       const events = (responses: typeof one.expect) => responses.map((response) => response.events)
-      expect(differences(events(one.expect), events(await run(one, '1.38')))).toEqual([])
+      const real = withOverrides(one, loadVersion('1.37')!.scenarios[one.name])
+      expect(differences(events(real), events(await run(one, '1.38')))).toEqual([])
     },
   )
 

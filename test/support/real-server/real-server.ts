@@ -146,6 +146,7 @@ export class RealServer {
     const plainHttp = fileURLToPath(new URL('plain-http.ts', import.meta.url))
     start(this.#process('plain-http'), process.execPath, [plainHttp, String(http), String(tls)])
     await this.#untilReady()
+    if (this.#hasOwnEtcd) await this.#untilQuiet()
   }
 
   /** Restarts kube-apiserver and keeps etcd, so every watch cache reloads. By default, it stops gracefully. */
@@ -261,6 +262,16 @@ export class RealServer {
       await sleep(200)
     }
     throw new Error(`kube-apiserver is not ready:\n${lastOutput(apiServer)}`)
+  }
+
+  /** Waits for the writes that follow readiness, such as the status of each FlowSchema. They would shift versions. */
+  async #untilQuiet(): Promise<void> {
+    for (let before: string | undefined; ; await sleep(500)) {
+      const response = await fetch(`${this.etcdBase}/v3/maintenance/status`, { method: 'POST', body: '{}' })
+      const { header } = (await response.json()) as { header: { revision: string } }
+      if (header.revision === before) return
+      before = header.revision
+    }
   }
 }
 

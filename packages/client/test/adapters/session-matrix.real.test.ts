@@ -7,7 +7,7 @@ import { FreshReadSession } from '../../src/session/fresh-read-session.ts'
 import type { Adapter, Call, Result, Subject } from '../support/adapters.ts'
 import { BASE, CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from '../support/clusters/cluster.ts'
 import { fakeXhr } from '../support/stubs/fake-xhr.ts'
-import { usesRealServer } from '../support/clusters/real-cluster.ts'
+import { realVersion, usesRealServer } from '../support/clusters/real-cluster.ts'
 import { serverVersions } from '../support/clusters/server-versions.ts'
 
 // axios looks for XMLHttpRequest when it is loaded.
@@ -62,7 +62,7 @@ const matrix = (adapters as Adapter[])
   .filter(
     ({ adapter, emulatedVersion, skipFallback }) =>
       process.env['FRESHREAD_MATRIX'] === 'full' ||
-      (emulatedVersion === defaultEmulatedVersion && !skipFallback) ||
+      (emulatedVersion === (realVersion ?? defaultEmulatedVersion) && !skipFallback) ||
       (adapter.name === 'fetch' && !usesRealServer && !('window' in globalThis)),
   )
 

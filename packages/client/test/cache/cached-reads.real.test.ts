@@ -5,11 +5,9 @@ import { Controller, FreshReadSession, type KubeList, freshReadToken, wrapFetch 
 import { WEB, labelled, namesOf, setUpCache } from '../support/clusters/cache-setup.ts'
 import { BASE, CONFIG_MAPS, breakConnection } from '../support/clusters/cluster.ts'
 import type { ConfigMap } from '../support/kube.ts'
-import { usesRealServer } from '../support/clusters/real-cluster.ts'
+import { realVersion, usesRealServer } from '../support/clusters/real-cluster.ts'
 
-const versions = usesRealServer
-  ? [defaultEmulatedVersion]
-  : [emulatedVersions[0]!, defaultEmulatedVersion, emulatedVersions.at(-1)!]
+const versions = realVersion ? [realVersion] : [emulatedVersions[0]!, defaultEmulatedVersion, emulatedVersions.at(-1)!]
 const LAG_MS = 200
 
 describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {

@@ -12,9 +12,14 @@ import { SCHEMAS } from '../../src/extension/resource/built-in.generated.ts'
 import type { Version } from '../../src/extension/resource/resource-types.ts'
 import { KubeClient, isKubeError, setCondition } from '../../src/index.ts'
 import { randomSchema } from './random-schemas.ts'
+import { oracleVersion } from '../../../../test/support/real-server/files.ts'
 
 const real = process.env['KUBE_API']
-const kube = new KubeClient(real ? { baseURL: real } : { baseURL: 'http://kube.test', fetch: createKubeServer().fetch })
+const kube = new KubeClient(
+  real
+    ? { baseURL: real }
+    : { baseURL: 'http://kube.test', fetch: createKubeServer({ emulatedVersion: oracleVersion }).fetch },
+)
 // A real server delays each create by two seconds while the CRD is new.
 vi.setConfig({ testTimeout: 120_000 })
 

@@ -130,6 +130,9 @@ const applyAs = (id: string, manager: string, version: string, name: string, spe
 
 const STORED_V2 = patch('stored-versions', `${CRONTABS_CRD}/status`, 'merge', { status: { storedVersions: ['v2'] } })
 
+/** Lets a watch cache fail on an object that it cannot convert. Until it has, a get waits for that cache. */
+const cacheFails = { sleep: 2000 }
+
 export default [
   {
     name: 'conversion-objects',
@@ -360,6 +363,7 @@ export default [
         return [
           post(`stored-${path}`, at(plural, 'v1'), body(plural, 'v1', 'a', old)),
           post(path, at(plural, 'v2'), body(plural, 'v2', 'b', young)),
+          cacheFails,
           get(`get-${path}`, `${at(plural, 'v2')}/a`),
         ]
       }),
@@ -389,6 +393,7 @@ export default [
       { sleep: 3000 },
       post('stored', `/apis/${GROUP}/v1/lost`, body('lost', 'v1', 'a', old)),
       post('converted', `/apis/${GROUP}/v2/lost`, body('lost', 'v2', 'b', young)),
+      cacheFails,
       get('get', `/apis/${GROUP}/v2/lost/a`),
     ],
   },

@@ -209,7 +209,8 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
       get('rv0-list', `${base('g-lg9')}?resourceVersion=0`),
       thaw,
       { sleep: 500 },
-      get('pinned', `${base('g-lg9')}?resourceVersion=\${again:metadata.resourceVersion}`),
+      // With the gate, 1.38 refuses the delete, so `again` has no version.
+      get('pinned', `${base('g-lg9')}?resourceVersion=${gates ? pin : '${again:metadata.resourceVersion}'}`),
     ],
   },
   {

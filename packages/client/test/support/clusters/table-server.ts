@@ -3,6 +3,7 @@ import { KubeClient, type KubeClientOptions } from '../../../src/api/kube-client
 import { FreshReadSession } from '../../../src/session/fresh-read-session.ts'
 import type { SessionOptions } from '../../../src/session/options.ts'
 import { BASE } from './cluster.ts'
+import { oracleVersion } from '../../../../../test/support/real-server/files.ts'
 
 /** The server for a table-driven test. */
 export interface TableServer {
@@ -17,7 +18,7 @@ export interface TableServer {
 /** Starts the mock server, or uses the real one at `KUBE_API`. Tests must therefore name their objects uniquely. */
 export function startTableServer(): TableServer {
   const realURL = process.env['KUBE_API']
-  const mock = realURL ? undefined : createKubeServer()
+  const mock = realURL ? undefined : createKubeServer({ emulatedVersion: oracleVersion })
   const sent: string[] = []
   const send = (url: string, init: RequestInit): Promise<Response> => {
     sent.push(`${init.method} ${new URL(url).pathname}`)

@@ -10,6 +10,7 @@ import { type DefinedResource, type Webhook, admissionWebhook } from '../../../s
 import { KubeClient, type KubeObject } from '../../../src/index.ts'
 import type { MutatingWebhook } from '../../../src/types.ts'
 import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
+import { oracleVersion } from '../../../../../test/support/real-server/files.ts'
 
 export interface WebhookCluster {
   readonly kube: KubeClient
@@ -30,7 +31,9 @@ export async function startWebhookCluster(): Promise<WebhookCluster> {
   const served = new Map<string, Webhook>()
   const handle = (request: Request): Promise<Response> =>
     served.get(new URL(request.url).pathname)!.fetch(request, { onError() {} })
-  const mock = realURL ? undefined : createKubeServer({ webhookHandlers: { 'default/hooks': { fetch: handle } } })
+  const mock = realURL
+    ? undefined
+    : createKubeServer({ emulatedVersion: oracleVersion, webhookHandlers: { 'default/hooks': { fetch: handle } } })
   const tls = realURL ? await listen(handle) : undefined
   const kube = new KubeClient({ baseURL: realURL ?? 'http://kube.test', ...(mock && { fetch: mock.fetch }) })
   const cleanups = new Map<string, () => Promise<unknown>>()
