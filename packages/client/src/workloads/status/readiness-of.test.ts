@@ -31,6 +31,13 @@ const observed = (fields: object) => ({ observedGeneration: 2, ...fields })
 const counts = (availableReplicas: number) => observed({ replicas: 3, updatedReplicas: 3, availableReplicas })
 const waiting = (reason: string) => [{ name: 'c', state: { waiting: { reason } } }]
 const ON_DELETE = { replicas: 2, updateStrategy: { type: 'OnDelete' } }
+/** The revisions are equal before and after a `Recreate`, and also if it is undone while the old pods terminate. */
+const recreated = (updatedReplicas: number) =>
+  objectOf(
+    'StatefulSet',
+    observed({ replicas: 2, readyReplicas: 2, updatedReplicas, currentRevision: 'a', updateRevision: 'a' }),
+    { replicas: 2, updateStrategy: { type: 'Recreate' } },
+  )
 
 describe('readinessOf', () => {
   it.each<[string, Readiness['state'], string, ReturnType<typeof objectOf>]>([
@@ -69,6 +76,8 @@ describe('readinessOf', () => {
     ['a ready custom resource', 'ready', '', objectOf('App', condition('Ready'))],
     ['an unready custom resource', 'progressing', 'Ready=False', objectOf('App', condition('Ready', 'False'))],
     ['a stalled custom resource', 'failed', 'Stalled=True', objectOf('App', condition('Stalled'))],
+    ['Recreate with new pods', 'ready', '', recreated(2)],
+    ['an undone Recreate whose pods still terminate', 'progressing', '0 of 2 replicas updated', recreated(0)],
     ['OnDelete with ready, old pods', 'ready', '', objectOf('StatefulSet', observed({ readyReplicas: 2 }), ON_DELETE)],
     [
       'OnDelete with too few ready pods',

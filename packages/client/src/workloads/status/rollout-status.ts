@@ -69,11 +69,12 @@ function deploymentStatus({ spec = {}, status = {} }: RolloutObject): RolloutSta
 }
 
 function statefulSetStatus({ spec = {}, status = {} }: RolloutObject): RolloutStatus {
-  const { replicas: desired = 0, updateStrategy: { rollingUpdate } = {} } = spec
+  const { replicas: desired = 0, updateStrategy: { type, rollingUpdate } = {} } = spec
   const { readyReplicas: ready = 0, updatedReplicas: updated = 0, currentRevision, updateRevision } = status
   if (ready < desired) return progressing(`${ready} of ${desired} replicas ready`)
   const target = desired - (rollingUpdate?.partition ?? 0)
-  const isUpdated = rollingUpdate ? updated >= target : currentRevision === updateRevision
+  // If `Recreate` is undone while the old pods terminate, the revisions are equal and those pods still count as ready.
+  const isUpdated = rollingUpdate || type === 'Recreate' ? updated >= target : currentRevision === updateRevision
   return isUpdated ? COMPLETE : progressing(`${updated} of ${target} replicas updated`)
 }
 
