@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { expectWarning } from '../../setup/warnings.ts'
-import { MemoryKV, StoredValue, type KubeObject } from '../../../packages/core/src/index.ts'
+import { emulatedVersions, MemoryKV, StoredValue, type KubeObject } from '../../../packages/core/src/index.ts'
 import { explore } from '../../../packages/mock-server/src/explore/explore.ts'
 import { createKubeServer, type KubeServerOptions } from '../../../packages/mock-server/src/index.ts'
 import { fromLink, toLink } from '../../../packages/page/src/lab/link.ts'
@@ -27,7 +27,9 @@ function byName(objects: readonly KubeObject[]) {
   )
 }
 
-describe.each(releases)('data stored by release %s', (release) => {
+const cases = releases.flatMap((release) => emulatedVersions.slice(-2).map((version) => [release, version] as const))
+
+describe.each(cases)('data stored by release %s, under Kubernetes %s', (release, emulatedVersion) => {
   const dump = recordsOf<KubeObject>(release, 'dump.jsonl')
 
   it('serves every object and field of its etcd', async () => {
@@ -35,7 +37,7 @@ describe.each(releases)('data stored by release %s', (release) => {
     for (const { key, value } of recordsOf<{ key: string; value: string }>(release, 'etcd.jsonl')) {
       await storage.txn({ key, expectedRevision: 0, put: StoredValue.fromBytes(new TextEncoder().encode(value)) })
     }
-    const server = start({ storage })
+    const server = start({ storage, emulatedVersion })
     await server.ready()
     expect(byName(await server.dump())).toMatchObject(byName(dump))
     const widgets = await server.fetch('http://localhost/apis/example.com/v1/widgets?resourceVersion=0')
@@ -44,7 +46,7 @@ describe.each(releases)('data stored by release %s', (release) => {
 
   it('loads every object and field of its dump', async () => {
     expectWarning('webhooks are disabled')
-    const server = start()
+    const server = start({ emulatedVersion })
     await server.load(dump)
     expect(byName(await server.dump())).toMatchObject(byName(dump))
   })

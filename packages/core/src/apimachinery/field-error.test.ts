@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { newInvalid } from './api-errors.ts'
 import {
-  PrintedValue,
   aggregateMessage,
   duplicate,
   errorsOf,
@@ -11,10 +10,13 @@ import {
   notFound,
   notSupported,
   omitValue,
+  PrintedValue,
   required,
+  tooFew,
   tooLong,
   tooLongCharacters,
   tooMany,
+  tooShort,
   typeInvalid,
   type FieldError,
 } from './field-error.ts'
@@ -45,6 +47,8 @@ describe('field errors', () => {
     [tooLong('a', 1), 'FieldValueTooLong', 'a: Too long: may not be more than 1 byte'],
     [tooLong('a', -1), 'FieldValueTooLong', 'a: Too long: value is too long'],
     [tooLongCharacters('a', 2), 'FieldValueTooLong', 'a: Too long: may not be more than 2 characters'],
+    [tooShort('a', 1), 'FieldValueTooShort', 'a: Too short: must be at least 1 character'],
+    [tooFew('a', 1, 2), 'FieldValueTooFew', 'a: Too few: 1: must have at least 2 items'],
     [tooMany('a', 5, 1), 'FieldValueTooMany', 'a: Too many: 5: must have at most 1 item'],
     [tooMany('a', -1, -1), 'FieldValueTooMany', 'a: Too many: has too many items'],
     [internalFieldError('a', new Error('broken')), 'InternalError', 'a: Internal error: broken'],

@@ -23,11 +23,13 @@ import { customMetaErrors, declarativeMetaErrors, isDeclarative } from '../../me
 export async function beforeUpdate(
   scope: RequestScope,
   object: KubeObject,
-  current: KubeObject,
+  stored: KubeObject,
   context: StrategyContext,
 ): Promise<void> {
   const { resource } = scope
   const { strategy } = resource
+  // Servers that share a MemoryKV also share decoded objects, so one with other gates may have decoded this one.
+  const current = strategy.withGatedDefaults?.(stored) ?? stored
   let meta = object.metadata
   const before = current.metadata
   ensureNamespace(meta, resource.namespaced ? scope.namespace : '')
