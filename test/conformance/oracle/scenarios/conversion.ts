@@ -130,8 +130,8 @@ const applyAs = (id: string, manager: string, version: string, name: string, spe
 
 const STORED_V2 = patch('stored-versions', `${CRONTABS_CRD}/status`, 'merge', { status: { storedVersions: ['v2'] } })
 
-/** Lets a watch cache fail on an object that it cannot convert. Until it has, a get waits for that cache. */
-const cacheFails = { sleep: 2000 }
+/** A watch cache retries an object that it cannot convert for 30 seconds. Until it gives up, a get can wait for it. */
+const cacheFails = { sleep: 45_000 }
 
 export default [
   {
@@ -363,10 +363,10 @@ export default [
         return [
           post(`stored-${path}`, at(plural, 'v1'), body(plural, 'v1', 'a', old)),
           post(path, at(plural, 'v2'), body(plural, 'v2', 'b', young)),
-          cacheFails,
-          get(`get-${path}`, `${at(plural, 'v2')}/a`),
         ]
       }),
+      cacheFails,
+      ...broken.map((path) => get(`get-${path}`, `${at(pluralOf(path), 'v2')}/a`)),
     ],
   },
   {
