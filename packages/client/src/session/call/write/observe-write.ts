@@ -47,7 +47,7 @@ export function observeWrite(
   if (hasResult && !version && body && request.verb !== 'delete' && !isFinalized(body)) return
   const address = version && hasResult ? addressIn(request, metadata) : writtenAddress(call)
   const state = hasResult ? stateAfter(request, attempt) : CHANGED
-  const written = { ...request, resource: address.resource, name: address.name ?? '' }
+  const written = hasResult ? request : { ...request, resource: 'pods', name: address.name ?? '' }
   if (version) tracker.recordWrite(written, metadata, baseline, hasResult && isEffective(call, status, metadata))
   // Before 1.38, removing the last finalizer returns the version from before the deletion, which equals the precondition.
   const isCurrent = request.verb === 'delete' || !isFinalized(body) || isOlder(requiredVersion(call), version)
