@@ -74,7 +74,10 @@ test('every recorded object matches our schemas', async () => {
         const validate = ajv.getSchema(`kubernetes#/components/schemas/${name}`)!
         void validate(object)
         // Ignore errors about null, because Go serializes a nil slice as null.
-        const errors = (validate.errors ?? []).filter(({ data }) => data !== null)
+        const errors = (validate.errors ?? [])
+          .filter(({ data }) => data !== null)
+          // The schema of this group requires fields that an Event from the core group can lack.
+          .filter(({ keyword }) => keyword !== 'required' || object.apiVersion !== 'events.k8s.io/v1')
         if (errors.length > 0) wrong.push(`${scenario} ${id}: ${ajv.errorsText(errors)}`)
       }
     }

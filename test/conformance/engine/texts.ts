@@ -27,20 +27,22 @@ export async function answerTexts(
       headers: { accept, 'user-agent': 'golden/1.0', ...(body !== undefined && { 'content-type': type }) },
       ...(body !== undefined && { body }),
     }
-    let response = await ask(base + path, init)
-    // Retry a plain-text 404, because the server takes a moment to start serving a new CRD.
-    for (let tries = 0; tries < 100 && isNotServed(response); tries++) {
-      await new Promise((resolve) => setTimeout(resolve, 50))
-      response = await ask(base + path, init)
+    const send = async (): Promise<string> => {
+      const response = await ask(base + path, init)
+      return `${response.status} ${maskVariableValues(await response.text())}`
     }
-    answered.push({ ...request, answer: `${response.status} ${maskVariableValues(await response.text())}` })
+    let answer = await send()
+    // Retry, because the server takes a moment to start serving a new CRD.
+    for (let tries = 0; tries < 100 && NOT_SERVED.test(answer); tries++) {
+      await new Promise((resolve) => setTimeout(resolve, 50))
+      answer = await send()
+    }
+    answered.push({ ...request, answer })
   }
   return answered
 }
 
-function isNotServed({ status, headers }: Response): boolean {
-  return status === 404 && headers.get('content-type')?.startsWith('text/plain') === true
-}
+const NOT_SERVED = /^429 |^404 .*404 page not found/
 
 /** Placeholders for the values that vary between correct servers. */
 const VARIABLE_VALUES: readonly (readonly [RegExp, string])[] = [

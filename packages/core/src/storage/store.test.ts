@@ -296,10 +296,10 @@ describe('Store', () => {
         'create',
         'get',
         'getCurrentResourceVersion',
-        'get',
+        'updateGet',
         'update',
         'listWithCount',
-        'get',
+        'deleteGet',
         'delete',
       ])
     })

@@ -6,6 +6,7 @@ import { definitionStrategy, setDefinitionDefaults } from './definition-strategy
 import { validateDefinition } from './definition/validate.ts'
 import { customResourceStrategy } from './strategy.ts'
 import type { CustomResourceDefinition } from './types.ts'
+import { asRecorded } from '../../../test/as-recorded.ts'
 import type { StrategyContext } from '../resources/strategy.ts'
 
 interface Step {
@@ -70,7 +71,9 @@ describe('CRDs that a real kube-apiserver accepted or rejected', () => {
     const crd = object as CustomResourceDefinition
     setDefinitionDefaults(crd)
     void definitionStrategy.prepareForCreate!(crd, {} as StrategyContext)
-    expect(plain(textsOf(validateDefinition(crd)))).toEqual(plain(causesOf(answer).filter((text) => !isMetadata(text))))
+    expect(plain(textsOf(asRecorded(() => validateDefinition(crd))))).toEqual(
+      plain(causesOf(answer).filter((text) => !isMetadata(text))),
+    )
   })
 })
 

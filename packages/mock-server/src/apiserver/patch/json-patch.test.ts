@@ -97,7 +97,7 @@ describe('applyJsonPatch', () => {
     [
       [1],
       'error decoding patch: json: cannot unmarshal number into Go value of type handlers.jsonPatchOp',
-      'json: cannot unmarshal number into Go value of type jsonpatch.Operation',
+      'json: cannot unmarshal number into Patch.0 of type jsonpatch.Operation',
     ],
   ])('returns 400 for %j', (patch, strict, lenient) => {
     expect(failure(patch)).toMatchObject({ code: 400, message: strict })

@@ -211,9 +211,10 @@ class Checker {
   #similarNames(name: string): readonly string[] {
     const { environment, variables } = this.#options
     const macros = [...macroNames, ...(environment.bindings === true ? ['bind'] : [])]
+    // Upstream still declares `in` as a function, although it is a keyword.
     return similarNames(
       name,
-      new Set([...variables.keys(), ...environment.functions.keys(), ...standardTypeNames, ...macros]),
+      new Set([...variables.keys(), ...environment.functions.keys(), 'in', ...standardTypeNames, ...macros]),
     )
   }
 

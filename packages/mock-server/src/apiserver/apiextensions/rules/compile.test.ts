@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { JsonSchemaProps } from '../types.ts'
 import { compileRules, type CompilationResult } from './compile.ts'
 import { schemaDeclType } from './schema-type.ts'
+import { asRecorded } from '../../../../test/as-recorded.ts'
 import recorded from '../../../../test/fixtures/recorded-cel-errors.json' with { type: 'json' }
 
 const schema = recorded.schema as JsonSchemaProps
@@ -14,7 +15,7 @@ function compileRule(rule: string, node: JsonSchemaProps = schema, preexisting =
 describe('CEL compiler results recorded from a real kube-apiserver', () => {
   const cases = Object.entries(recorded.rules as Record<string, string>)
   it.each(cases)('%j', (rule, expected) => {
-    const error = compileRule(rule).error ?? ''
+    const error = asRecorded(() => compileRule(rule)).error ?? ''
     expect(error.replaceAll(/selfType\d+/g, 'selfType')).toBe(expected)
   })
 })

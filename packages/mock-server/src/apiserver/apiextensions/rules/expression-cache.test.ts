@@ -52,11 +52,11 @@ describe('ExpressionCache', () => {
   })
 
   it.each([
-    ['isStored', 'self.includes(1)'],
-    ['optionalOldSelf', 'oldSelf.hasValue()'],
-  ])('checks an expression again without %s', (option, text) => {
+    [{ minor: 37 }, 'self.includes(1)'],
+    [{ optionalOldSelf: true }, 'oldSelf.hasValue()'],
+  ])('checks an expression again without %j', (options, text) => {
     const cache = new ExpressionCache(1000)
-    expect(compile(cache, list(integer), text, { [option]: true }).issues).toBeUndefined()
+    expect(compile(cache, list(integer), text, options).issues).toBeUndefined()
     expect(compile(cache, list(integer), text).issues).toContain('ERROR')
   })
 
