@@ -12,8 +12,8 @@ import {
  * Versions that can be emulated, oldest first.
  *
  * A version selects the cache's behaviour and the defaults of the feature gates. In the mock server, it is also the
- * Pod Security policy version that `latest` refers to, and `/version` reports it as `emulationMinor`. Emulating a version
- * before 1.37 does not change the metrics: the server still exposes the metrics of 1.37.
+ * Pod Security policy version that `latest` refers to, and `/version` reports it as `emulationMinor`. Every version
+ * exposes the metrics of 1.38, except for two stages of an event's dispatch time.
  *
  * The versions respond differently to reads while the cache lags behind etcd (see docs/reference/watch-cache.md). They
  * also differ in these ways:
@@ -29,7 +29,7 @@ import {
  * | Streaming lists | They are on in 1.32 and from 1.34. In 1.38, they cannot be turned off | `WatchList` |
  * | GETs without a resourceVersion, and writes | From 1.38, they read the current object from the cache | `ConsistentGetFromCache` |
  * | Slow watchers | Before 1.38, a watch is closed when its buffer fills. From 1.38, it catches up from the cache's history, and gets 410 if the history no longer has its next event | `WatchCacheStallResume` |
- * | Deletes | From 1.38, the Status of a delete or an eviction has a `metadata.resourceVersion`. An update that removes the last finalizer returns the resourceVersion at which the object was deleted | |
+ * | Deletes | From 1.38, the Status of a delete, an eviction or a binding has a `metadata.resourceVersion`. An update that removes the last finalizer returns the resourceVersion at which the object was deleted | |
  * | Continue tokens | From 1.38, the start key in a token from the cache has no leading slash. Every version accepts both forms | |
  * | Errors | From 1.38, the mock server returns 422 for a GET with a malformed resourceVersion, and a Status instead of plain text for the 404 of an unknown API group or path | |
  * | Sharding | It is on from 1.38. From 1.38, an invalid `shardSelector` gets 400 instead of 500 | `ShardedListAndWatch` |
@@ -40,6 +40,7 @@ import {
  *   object is stale, the delete waits a second time.
  * - An update waits if the server rejects it, or if it removes the last finalizer. In both cases, the server must first
  *   confirm that its decision was not based on a stale cached object.
+ * - A create waits if the cache has missed the creation or deletion of its namespace.
  * - The mock server's `load()` and its own controllers skip these waits.
  *
  * The emulation has these known limits:
@@ -47,9 +48,8 @@ import {
  * - A real 1.33 or 1.38 server returns 410 for a watch from `resourceVersion=1`. The emulation does not reproduce this.
  * - A real 1.31 server can serve the first LIST of a new CRD while that CRD's cache is still starting. With its
  *   `coldCaches` option, the mock server returns 429 for that LIST instead.
- * - A real 1.38 server words some JSON syntax errors differently, because it is built with a newer Go.
- * - Three parts of 1.38 are not emulated: the delay of up to 100 ms before a watch starts or resumes, storage
- *   compression, and new gates that do not concern the cache.
+ * - Two parts of 1.38 are not emulated: the delay of up to 100 ms before a watch starts or resumes, and storage
+ *   compression.
  */
 export const emulatedVersions = [
   '1.29',
@@ -68,9 +68,8 @@ export const emulatedVersions = [
 export type EmulatedVersion = (typeof emulatedVersions)[number]
 
 /**
- * The Kubernetes version that is emulated by default. The mock server's built-in kinds and validation rules come from
- * this version. Most of the kube-apiserver responses that the mock server is tested against were also recorded from
- * this version. A release can move to a newer one, so set `emulatedVersion` if a test depends on a version's behaviour.
+ * The Kubernetes version that is emulated by default. It is one minor version behind the newest, which few clusters run
+ * yet. A release can move to a newer one, so set `emulatedVersion` if a test depends on a version's behaviour.
  */
 export const defaultEmulatedVersion: EmulatedVersion = '1.37'
 

@@ -68,7 +68,7 @@ export interface ClusterDelays {
  *
  * #### Controllers
  *
- * These controllers follow kube-controller-manager 1.37, and run on the server's clock. The cluster also runs every
+ * These controllers follow kube-controller-manager 1.38, and run on the server's clock. The cluster also runs every
  * controller that the server option `controllers` accepts.
  *
  * | Resource | Supported |

@@ -168,8 +168,9 @@ export interface KubeServerOptions {
    */
   readonly coldCaches?: boolean
   /**
-   * The Kubernetes version whose watch cache is emulated, `1.29` to `1.38`. Default `1.37`. The available kinds and
-   * their validation always match `1.37`.
+   * The Kubernetes version to emulate, `1.29` to `1.38`. Default `1.37`. It selects the watch cache's behaviour, and
+   * whether the gated features of 1.38 are on, such as a StatefulSet's `Recreate` strategy. The kinds, and the fields
+   * and validation that no feature gate controls, are always those of 1.38.
    *
    * The version also sets Pod Security's `latest` level. From 1.35, exec, attach and port-forward need the verb `create`
    * as well as `get`. From 1.38, a get with a malformed `resourceVersion` returns 422, and the 404 of an unknown API

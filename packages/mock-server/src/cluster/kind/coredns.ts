@@ -2,7 +2,7 @@ import type { ConfigMap, Deployment, Draft, Service } from '../framework/objects
 import type { ImageDefinition } from '../kubelet/container-api.ts'
 
 export const COREDNS_IMAGE = 'registry.k8s.io/coredns/coredns'
-/** The version that kubeadm 1.37 installs. */
+/** The version that kubeadm 1.38 installs. */
 const VERSION = '1.15.0'
 const LABELS = { 'k8s-app': 'kube-dns' }
 const PORTS = [

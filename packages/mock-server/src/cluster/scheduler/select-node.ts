@@ -12,7 +12,7 @@ export function selectNode(pod: Pod, state: ClusterState, volumes: VolumeBinder)
   const nodes = state.nodes.list()
   if (nodes.length === 0) return 'no nodes available to schedule pods'
   const claimProblem = volumes.claimProblem(pod)
-  // The trailing "not found" matches kube-scheduler 1.37, which appends that error from its DynamicResources plugin.
+  // The trailing "not found" matches kube-scheduler 1.38, which appends that error from its DynamicResources plugin.
   if (claimProblem) return `0/${nodes.length} nodes are available: ${claimProblem}. not found`
   // The filters run in upstream's order, because only the first rejection of each node is reported.
   const filters = [
