@@ -76,6 +76,7 @@ function needsOwnServer({ group, steps }: Recording): boolean {
   if (['cache', 'sharding', 'gates', 'ungated'].includes(group)) return true
   return steps.some((step) => {
     if ('control' in step) return step.control === 'compact' || step.control === 'restart'
-    return 'path' in step && !step.path.includes('/namespaces')
+    // A watch from revision 1 needs a history that other scenarios have not filled.
+    return 'path' in step && (!step.path.includes('/namespaces') || step.path.endsWith('watch=true&resourceVersion=1'))
   })
 }

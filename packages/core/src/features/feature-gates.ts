@@ -45,8 +45,8 @@ import {
  *
  * The emulation has these known limits:
  *
- * - A real 1.33 or 1.38 server returns 410 for a watch from `resourceVersion=1`. The emulation does not reproduce this.
- * - A real 1.31 server can serve the first LIST of a new CRD while that CRD's cache is still starting. With its
+ * - A real 1.33 server returns 410 for a watch from `resourceVersion=1`. The emulation does not reproduce this.
+ * - A real server can serve the first LIST of a new CRD while that CRD's cache is still starting. With its
  *   `coldCaches` option, the mock server returns 429 for that LIST instead.
  * - Two parts of 1.38 are not emulated: the delay of up to 100 ms before a watch starts or resumes, and storage
  *   compression.
