@@ -285,6 +285,10 @@ class Parser {
     const start = this.#tokens.token
     const leadingDot = start.type === '.'
     if (leadingDot) this.#tokens.consume()
+    if (leadingDot && this.#tokens.token.type === '.') {
+      this.#tokens.report("no viable alternative at input '..'")
+      throw new SyntaxFailure()
+    }
     const prefix = leadingDot ? '.' : ''
     const message = this.#messageLength()
     if (message > 0) return this.#struct(prefix, message)

@@ -85,12 +85,12 @@ function validateSpec(object: KubeObject, current: KubeObject | undefined, conte
   const errors: FieldError[] = []
   const min = numberAt(spec, 'minReplicas')
   const max = numberAt(spec, 'maxReplicas') ?? 0
-  errors.push(...nonNegative('spec.minReplicas', min).map(declared))
-  if (max === 0) errors.push(declared(required('spec.maxReplicas', '')))
-  else if (max < 0) errors.push(declared(invalid('spec.maxReplicas', max, 'must be greater than or equal to 1')))
   if (min !== undefined && max < min)
     errors.push(invalid('spec.maxReplicas', max, 'must be greater than or equal to `minReplicas`'))
   errors.push(...validateTarget(spec, current === undefined ? undefined : specOf(current)))
+  errors.push(...nonNegative('spec.minReplicas', min).map(declared))
+  if (max === 0) errors.push(declared(required('spec.maxReplicas', '')))
+  else if (max < 0) errors.push(declared(invalid('spec.maxReplicas', max, 'must be greater than or equal to 1')))
   listAt(spec, 'metrics').forEach((metric, i) => errors.push(...validateMetric(`spec.metrics[${i}]`, metric)))
   if (min === 0 && !listAt(spec, 'metrics').some(({ type }) => type === 'Object' || type === 'External')) {
     const text = 'must specify at least one Object or External metric to support scaling to zero replicas'

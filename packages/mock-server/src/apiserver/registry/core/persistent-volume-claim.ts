@@ -22,6 +22,8 @@ import { claimWarnings, validateClaimSpec } from '../validation/persistent-volum
 import { isMain, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { ONE, valueInScope } from '../quota.ts'
+import { isNativeResource } from '../validation/resource-names.ts'
+import { qualifiedName } from '../../../lib/validation/names.ts'
 
 const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
 /** The middle part of a per-StorageClass quota name, such as `gold.storageclass.storage.k8s.io/requests.storage`. */
@@ -148,16 +150,30 @@ function validateStatus(object: KubeObject): FieldError[] {
   const status = statusOf(object)
   const errors: FieldError[] = []
   if (stringsAt(specOf(object), 'accessModes').length === 0) errors.push(required('Spec.accessModes', ''))
-  for (const [name, text] of Object.entries(mapAt(status, 'capacity'))) {
-    const value = Quantity.parse(text)
-    if (value.nano < 0n)
-      errors.push(invalid(`status.capacity[${name}]`, String(value), 'must be a valid resource quantity'))
-  }
+  for (const [name, text] of Object.entries(mapAt(status, 'capacity')))
+    errors.push(...validateAmount(`status.capacity[${name}]`, text))
   for (const [name, state] of Object.entries(mapAt(status, 'allocatedResourceStatuses'))) {
+    errors.push(...validateResourceKey('status.allocatedResourceStatuses', name))
     if (!RESIZE_STATES.includes(state))
       errors.push(notSupported('status.allocatedResourceStatuses', name, RESIZE_STATES))
   }
+  for (const [name, text] of Object.entries(mapAt(status, 'allocatedResources'))) {
+    const wrong = validateResourceKey('status.allocatedResources', name)
+    errors.push(...(wrong.length > 0 ? wrong : validateAmount(`status.allocatedResources[${name}]`, text)))
+  }
   return errors
+}
+
+function validateAmount(path: string, text: string): FieldError[] {
+  const value = Quantity.parse(text)
+  return value.nano < 0n ? [invalid(path, String(value), 'must be a valid resource quantity')] : []
+}
+
+function validateResourceKey(path: string, name: string): FieldError[] {
+  const errors = qualifiedName(path, name)
+  return errors.length === 0 && isNativeResource(name) && name !== 'storage'
+    ? [notSupported(path, name, ['storage'])]
+    : errors
 }
 
 /** The Table cells of a PersistentVolumeClaim. Capacity and access modes are shown only if the claim is bound. */

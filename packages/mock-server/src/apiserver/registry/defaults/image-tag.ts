@@ -21,6 +21,24 @@ export function imageTag(image: string): string {
   return match[1] ?? (match[2] === undefined ? 'latest' : '')
 }
 
+/** Returns why an image reference is not a canonical one that only a digest pins, if so (`reference.ParseNamed`). */
+export function digestProblem(image: string): string | undefined {
+  const form = '(<registry>/<repository>@<algorithm>:<digest>)'
+  const malformed = (why: string): string => `must be a digest-pinned reference in canonical form ${form}: ${why}`
+  const [domain = ''] = /^([^/]*[.:A-Z][^/]*|localhost)\//.exec(image) ?? []
+  const rest = image.slice(domain.length)
+  const isOfficial = ['', 'docker.io/'].includes(domain) && !rest.includes('/')
+  const [repository = ''] = (isOfficial ? `library/${rest}` : rest).split(':', 1)
+  if (/[A-Z]/.test(repository))
+    return malformed(`invalid reference format: repository name (${repository}) must be lowercase`)
+  const match = REFERENCE.exec(image)
+  if (match === null) return malformed('invalid reference format')
+  if (repository.length > MAX_NAME) return malformed(`repository name must not be more than ${MAX_NAME} characters`)
+  if (domain === '' || isOfficial) return malformed('repository name must be canonical')
+  if (match[1] !== undefined) return 'must not contain a tag'
+  return match[2] === undefined ? `must be pinned by digest ${form}` : undefined
+}
+
 /** Returns the default `imagePullPolicy` for an image. Results are cached, because most pods use the same few images. */
 export const defaultPullPolicy: (image: string) => 'Always' | 'IfNotPresent' = memoize(
   (image) => (imageTag(image) === 'latest' ? 'Always' : 'IfNotPresent'),

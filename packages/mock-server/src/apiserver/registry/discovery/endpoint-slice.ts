@@ -21,7 +21,7 @@ import {
   type Fields,
 } from '../../resources/fields.ts'
 import { ageOf, nameOf, listWithMore } from '../tables/cell-parts.ts'
-import { declaredImmutable } from '../validation/common.ts'
+import { declaredImmutable, withImmutable } from '../validation/common.ts'
 import { PROTOCOLS } from '../validation/containers.ts'
 import { ipWarnings, isIPv6, validateCanonicalIP, validateEndpointIP, validateIP } from '../../../lib/validation/ip.ts'
 import { checked, isDNSLabel, isDNSSubdomain, qualifiedName } from '../../../lib/validation/names.ts'
@@ -74,7 +74,8 @@ export const endpointSlice: KindRecord = {
     const changed = declaredImmutable('addressType', object['addressType'], current['addressType'])
     if (changed.length === 0) return validateSlice(object)
     // The change to `addressType` is already an error, so omit the errors about addresses of the wrong IP family.
-    return [...validateSlice(object).filter(({ body }) => !/: must be an IPv[46] address$/.test(body)), ...changed]
+    const errors = validateSlice(object).filter(({ body }) => !/: must be an IPv[46] address$/.test(body))
+    return withImmutable(changed, errors)
   },
   warnings(object, current) {
     const named = current === undefined && object['addressType'] === 'FQDN'

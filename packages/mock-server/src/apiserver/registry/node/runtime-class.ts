@@ -3,7 +3,7 @@ import { declared, duplicate, required, type FieldError } from '@freshread/core/
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import { fieldsAt, listAt, mapAt, stringAt } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
-import { declaredImmutable } from '../validation/common.ts'
+import { declaredImmutable, withImmutable } from '../validation/common.ts'
 import { validateResourceRequirements } from '../validation/container-resources.ts'
 import { validateLabels } from '../../metadata/labels.ts'
 import { declaredForm, isDNSLabel } from '../../../lib/validation/names.ts'
@@ -23,7 +23,7 @@ export const runtimeClass: KindRecord = {
   validate: validateClass,
   validateUpdate(object, current) {
     const changed = declaredImmutable('handler', object['handler'], current['handler'])
-    return [...changed, ...validateClass(object)]
+    return withImmutable(changed, validateClass(object))
   },
   warnings: (object) =>
     Object.keys(mapAt(fieldsAt(object, 'scheduling'), 'nodeSelector')).flatMap((label) =>

@@ -13,7 +13,7 @@ import {
 import { defaultTo, isSet, listAt, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import { goMapJSON } from '../../../lib/go/text.ts'
 import { ageOf, nameOf, type CellMaker } from '../tables/cell-parts.ts'
-import { declaredImmutable } from '../validation/common.ts'
+import { declaredImmutable, withImmutable } from '../validation/common.ts'
 import { qualifiedName } from '../../../lib/validation/names.ts'
 import { nodeLabelWarnings } from '../validation/node-label-warnings.ts'
 import { duplicateIndexes } from '../validation/duplicate-indexes.ts'
@@ -40,7 +40,7 @@ export const storageClass: KindRecord = {
   validate: validateClass,
   validateUpdate(object, current) {
     const changed = IMMUTABLE_FIELDS.flatMap((name) => declaredImmutable(name, object[name], current[name]))
-    return [...validateClass(object), ...changed]
+    return withImmutable(changed, validateClass(object))
   },
   warnings: (object) =>
     listAt(object, 'allowedTopologies').flatMap((term, i) =>

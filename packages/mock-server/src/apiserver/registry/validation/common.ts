@@ -36,6 +36,16 @@ export function declaredImmutable(path: string, value: unknown, current: unknown
   return semanticEqual(value, current) ? [] : [declared(invalid(path, null, IMMUTABLE))]
 }
 
+/**
+ * Adds the errors of {@link declaredImmutable} to an object's other `errors`. Of a changed field's other declarative
+ * checks, upstream runs only the one for a missing value.
+ */
+export function withImmutable(changed: readonly FieldError[], errors: readonly FieldError[]): FieldError[] {
+  const isSkipped = (error: FieldError): boolean =>
+    error.declared && error.type !== 'FieldValueRequired' && changed.some(({ field }) => field === error.field)
+  return [...changed, ...errors.filter((error) => !isSkipped(error))]
+}
+
 /** Rejects a change to an immutable field. The error prints the value as the internal Go type `type`. */
 export function immutableInternal(path: string, type: string, value: unknown, current: unknown): FieldError[] {
   return semanticEqual(value, current) ? [] : [invalid(path, internalValue(type, value), IMMUTABLE)]

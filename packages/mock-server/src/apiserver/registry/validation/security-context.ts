@@ -14,6 +14,7 @@ import { fieldsAt, isSet, isTrueAt, listAt, int64At, stringAt, stringsAt, type F
 import { allowsPrivileged } from '../../../lib/validation/capabilities.ts'
 import { checked, isDNSSubdomain, isUnixId } from '../../../lib/validation/names.ts'
 import { descendingPath } from './paths.ts'
+import { validateOCIProfile } from './oci-profile.ts'
 
 const PROFILE_TYPES = ['Localhost', 'RuntimeDefault', 'Unconfined']
 const SYSCTL = '^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$'
@@ -123,12 +124,7 @@ function validateSeccomp(path: string, profile: Fields | undefined): FieldError[
         'can only be set when seccomp type is Localhost',
       ),
     )
-  // The type `OCI` needs a feature gate that is off, so only its relation to `oci` is validated.
-  if (isSet(profile, 'oci') !== (profile['type'] === 'OCI')) {
-    const rule = isSet(profile, 'oci') ? 'may only be specified' : 'must be specified'
-    errors.push(declared(invalid(`${path}.oci`, '', `${rule} when \`type\` is "OCI"`)))
-  }
-  return errors
+  return [...errors, ...validateOCIProfile(path, profile).map(declared)]
 }
 
 /** Validates an optional AppArmor profile. */
