@@ -11,6 +11,12 @@ const FINALIZERS = ['example.com/hold']
 const PATCH_TYPES = { merge: 'application/merge-patch+json', json: 'application/json-patch+json' }
 let namespaces = 0
 
+/** A pod, a list or a Status. */
+interface Body {
+  metadata: { resourceVersion: string }
+  items: unknown[]
+}
+
 /** A new namespace with the pod "a", which `other` creates. `own` sends requests through a session. */
 async function setUp(emulatedVersion: string, metadata = {}, spec = {}) {
   const realURL = process.env['KUBE_API']
@@ -29,7 +35,7 @@ async function setUp(emulatedVersion: string, metadata = {}, spec = {}) {
       const url = base + (path.startsWith('/') ? path : `/api/v1/namespaces/${namespace}/${path}`)
       const response = await send(url, { method, headers: { 'content-type': type }, body: JSON.stringify(body) })
       expect(response.ok, `${method} ${path}`).toBe(true)
-      return response.json() as Promise<any>
+      return response.json() as Promise<Body>
     }
   const [own, other] = [caller(wrapFetch(plain, new FreshReadSession())), caller(plain)]
   await other('POST', '/api/v1/namespaces', { metadata: { name: namespace } })
@@ -63,7 +69,7 @@ const evict: Write = ({ own }) => own('POST', 'pods/a/eviction', eviction)
 
 /** Deletes the pod, and then removes its finalizer with the body that `bodyOf` creates from the terminating pod. */
 const finalize =
-  (type: keyof typeof PATCH_TYPES | 'put', bodyOf: (pod: any) => unknown): Write =>
+  (type: keyof typeof PATCH_TYPES | 'put', bodyOf: (pod: Body) => unknown): Write =>
   async ({ own }) => {
     const body = bodyOf(await own('DELETE', 'pods/a'))
     return type === 'put' ? own('PUT', 'pods/a', body) : own('PATCH', 'pods/a', body, PATCH_TYPES[type])

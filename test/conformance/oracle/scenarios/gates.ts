@@ -242,23 +242,21 @@ function newestFunctions(): Step[] {
   const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }]
   const hook = { name: 'a.example.com', clientConfig: { url: 'https://127.0.0.1' }, sideEffects: 'None' }
   const expressions = { includes: '[1, 2].includes(1)', 'is-mask': "cidr('10.0.0.0/8').isMask()" }
-  return [
-    ...Object.entries(expressions).flatMap(([name, expression]) => [
-      post(
-        `crd-${name}`,
-        `${CRDS}?dryRun=All`,
-        thingCRD('example.com', { type: 'object', 'x-kubernetes-validations': [{ rule: expression }] }),
-      ),
-      ...dryRuns(`${admission}/validatingadmissionpolicies`, {
-        [`policy-${name}`]: { matchConstraints: { resourceRules: rules }, validations: [{ expression }] },
-      }),
-      post(`webhook-${name}`, `${admission}/validatingwebhookconfigurations?dryRun=All`, {
-        metadata: { name },
-        webhooks: [{ ...hook, admissionReviewVersions: ['v1'], matchConditions: [{ name, expression }] }],
-      }),
-      ...dryRuns(`${DEVICES}/deviceclasses`, { [`selector-${name}`]: { selectors: [{ cel: { expression } }] } }),
-    ]),
-  ]
+  return Object.entries(expressions).flatMap(([name, expression]) => [
+    post(
+      `crd-${name}`,
+      `${CRDS}?dryRun=All`,
+      thingCRD('example.com', { type: 'object', 'x-kubernetes-validations': [{ rule: expression }] }),
+    ),
+    ...dryRuns(`${admission}/validatingadmissionpolicies`, {
+      [`policy-${name}`]: { matchConstraints: { resourceRules: rules }, validations: [{ expression }] },
+    }),
+    post(`webhook-${name}`, `${admission}/validatingwebhookconfigurations?dryRun=All`, {
+      metadata: { name },
+      webhooks: [{ ...hook, admissionReviewVersions: ['v1'], matchConditions: [{ name, expression }] }],
+    }),
+    ...dryRuns(`${DEVICES}/deviceclasses`, { [`selector-${name}`]: { selectors: [{ cel: { expression } }] } }),
+  ])
 }
 
 const modes = { sticky: 0o1777, none: 0, large: 0o2000, negative: -1 }

@@ -1,4 +1,4 @@
-import { MemoryKV, StoredValue } from '@freshread/core'
+import { MemoryKV, StoredValue, type KubeObject } from '@freshread/core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createKubeServer, type KubeServerOptions } from '../../index.ts'
 
@@ -11,14 +11,16 @@ const POD = {
   },
 }
 
+type Pod = KubeObject & { spec: { containers: unknown[]; volumes: { emptyDir: object }[] } }
+
 function start(options: KubeServerOptions) {
   const server = createKubeServer(options)
   onTestFinished(() => server.close())
-  return async (method: string, path: string, body?: object): Promise<any> => {
+  return async (method: string, path: string, body?: object): Promise<Pod> => {
     const headers = { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' }
     const response = await server.fetch(PODS + path, { method, headers, body: JSON.stringify(body) })
-    expect(response.ok, await response.clone().text()).toBe(true)
-    return response.json()
+    if (!response.ok) throw new Error(await response.text())
+    return (await response.json()) as Pod
   }
 }
 
@@ -30,7 +32,7 @@ describe('a gated field', () => {
     [{ emulatedVersion: '1.38', featureGates: { EmptyDirVolumeMode: false } }, {}],
   ])('with %j is stored as %j', async (options, emptyDir) => {
     const { spec } = await start(options)('POST', '', POD)
-    expect(spec.volumes[0].emptyDir).toEqual(emptyDir)
+    expect(spec.volumes[0]!.emptyDir).toEqual(emptyDir)
   })
 
   it('survives an update on an older version', async () => {
@@ -46,7 +48,7 @@ describe('a gated field', () => {
     const put = StoredValue.fromObject({ ...pod, metadata: { ...metadata, resourceVersion: '' } })
     await storage.txn({ key: '/registry/pods/default/a', expectedRevision: 0, put })
     const { spec } = await start({ storage, emulatedVersion: '1.38' })('GET', '/a')
-    expect(spec.containers[0].readinessProbe.httpGet.protocol).toBe('HTTP1')
+    expect(spec.containers[0]).toHaveProperty('readinessProbe.httpGet.protocol', 'HTTP1')
   })
 
   it('with a default does not count as a change to a pod that an older version stored', async () => {
