@@ -111,7 +111,9 @@ const packages: readonly LayeredPackage[] = [
     ],
     // `extension/` may import only the public API, the process-wide registries and generic helpers. The exception is
     // the private retry loop, which migrations need.
-    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/retry-operation.ts'] },
+    limitedTo: {
+      'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/retry/retry-operation.ts'],
+    },
     entryFiles: { 'session/': ['session/index.ts', 'session/internal.ts'] },
   },
   {

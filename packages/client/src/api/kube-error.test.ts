@@ -11,7 +11,7 @@ import {
   responseError,
   watchError,
 } from './kube-error.ts'
-import { failedAttempt } from './transport/failed-attempt.ts'
+import { failedAttempt } from './transport/retry/failed-attempt.ts'
 
 const REQUEST = { method: 'GET', url: 'https://user:secret@kube.test/api/v1/pods?labelSelector=a' }
 const SUFFIX = ' (GET https://kube.test/api/v1/pods)'

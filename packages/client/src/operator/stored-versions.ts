@@ -2,7 +2,7 @@
 // can still be deployed: the API server rejects its CRD, but accepts its Deployment.
 import type { KubeClient } from '../api/kube-client.ts'
 import { isNotFound, isRefusal } from '../api/kube-error.ts'
-import { OPTIONAL_READ } from '../api/transport/optional-read.ts'
+import { OPTIONAL_READ } from '../api/transport/request/optional-read.ts'
 import type { CustomResourceDefinition } from '../api/types/objects.generated.ts'
 import { messageOf } from '../lib/platform.ts'
 import { logWarning } from '../lib/warnings.ts'

@@ -2,7 +2,7 @@ import type { CallLimits } from '../lib/deadline.ts'
 import { logWarning } from '../lib/warnings.ts'
 import { KubeError } from '../api/kube-error.ts'
 import { requireNamespace } from '../api/resource/missing-namespace.ts'
-import { objectPath } from '../api/transport/paths.ts'
+import { objectPath } from '../api/transport/request/paths.ts'
 import type { PodResource } from './pod-request.ts'
 import type { Pod } from '../api/types/objects.generated.ts'
 

@@ -1,5 +1,5 @@
 import { requireNamespace } from '../api/resource/missing-namespace.ts'
-import { refuseBareLimit } from '../api/transport/call-limits.ts'
+import { refuseBareLimit } from '../api/transport/options/call-limits.ts'
 import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
 import { type DeleteOptions, splitDeleteOptions } from '../api/resource/resource-client.ts'
 

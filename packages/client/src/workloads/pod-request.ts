@@ -3,7 +3,7 @@ import { withRemedy } from '../api/explain/remedy.ts'
 import { KubeError, isNotFound } from '../api/kube-error.ts'
 import { namespaceNotFound, requireNamespace } from '../api/resource/missing-namespace.ts'
 import type { CallOptions } from '../api/transport/kube-request.ts'
-import { objectPath } from '../api/transport/paths.ts'
+import { objectPath } from '../api/transport/request/paths.ts'
 import type { ResourceClient } from '../api/resource/resource-client.ts'
 import type { Pod } from '../api/types/objects.generated.ts'
 

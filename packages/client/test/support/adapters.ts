@@ -6,8 +6,8 @@ import { freshReadHttpLibrary } from '../../src/adapters/client-node/http-librar
 import { wrapFetch } from '../../src/adapters/fetch/fetch.ts'
 import { freshReadInterceptor } from '../../src/adapters/undici/undici.ts'
 import { KubeClient } from '../../src/api/kube-client.ts'
-import { readStream } from '../../src/api/transport/read-stream.ts'
-import { watchEvents } from '../../src/api/transport/reply.ts'
+import { readStream } from '../../src/api/transport/response/read-stream.ts'
+import { watchEvents } from '../../src/api/transport/response/reply.ts'
 import type { FreshReadSession } from '../../src/session/fresh-read-session.ts'
 import { BASE, type Cluster } from './clusters/cluster.ts'
 import {

@@ -4,8 +4,8 @@ import { retryAfterOf } from '../../failures/classify.ts'
 import { SINGLE_ATTEMPT } from '../../session/internal.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { matchFields } from '../resource/selectors.ts'
-import { clientDelay, retryOperation } from '../transport/retry-operation.ts'
-import { objectPath } from '../transport/paths.ts'
+import { clientDelay, retryOperation } from '../transport/retry/retry-operation.ts'
+import { objectPath } from '../transport/request/paths.ts'
 
 export interface CustomResourceDefinition extends KubeObject {
   spec: {

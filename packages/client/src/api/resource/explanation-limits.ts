@@ -1,7 +1,7 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { SINGLE_ATTEMPT } from '../../session/internal.ts'
-import { withDefaultTimeout } from '../transport/default-timeout.ts'
+import { withDefaultTimeout } from '../transport/options/default-timeout.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 
 const MAX_EXPLANATION_MS = 5000

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { KubeError } from '../../api/kube-error.ts'
-import { failedAttempt } from '../../api/transport/failed-attempt.ts'
+import { failedAttempt } from '../../api/transport/retry/failed-attempt.ts'
 import { type ReflectorState, type Trigger, initialState, isSynced, nextState } from './next-state.ts'
 import { WatchListIgnored } from './watch-list-load.ts'
 

@@ -1,7 +1,7 @@
 import { isRefusal } from '../../api/kube-error.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
-import { failedAttempt } from '../../api/transport/failed-attempt.ts'
-import { pathSegment } from '../../api/transport/paths.ts'
+import { failedAttempt } from '../../api/transport/retry/failed-attempt.ts'
+import { pathSegment } from '../../api/transport/request/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { delay } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
@@ -19,7 +19,7 @@ import type { ResolvedOptions } from '../../session/index.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
 import { type Lease, LeaseLock, type LockHooks, isLostRace } from './lease-lock.ts'
 import type { Stopwatch } from './stopwatch.ts'
-import { LIMIT_RULES, validateLimits } from '../../api/transport/call-limits.ts'
+import { LIMIT_RULES, validateLimits } from '../../api/transport/options/call-limits.ts'
 
 export type { Lease } from './lease-lock.ts'
 

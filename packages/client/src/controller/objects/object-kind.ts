@@ -2,7 +2,7 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { LIMIT_RULES, validateLimits } from '../../api/transport/call-limits.ts'
+import { LIMIT_RULES, validateLimits } from '../../api/transport/options/call-limits.ts'
 
 interface TypeMeta {
   readonly apiVersion: string

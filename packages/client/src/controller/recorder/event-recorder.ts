@@ -6,7 +6,7 @@ import { ofType, validateOptions } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { EventWriter, type Occurrence } from './event-writer.ts'
 import { typeOf } from '../objects/object-kind.ts'
-import { LIMIT_RULES, validateLimits } from '../../api/transport/call-limits.ts'
+import { LIMIT_RULES, validateLimits } from '../../api/transport/options/call-limits.ts'
 
 /** Options of an {@link EventRecorder}. */
 export interface EventRecorderOptions {

@@ -1,5 +1,5 @@
 import type { KubeSender } from '../../api/transport/kube-request.ts'
-import { streamSettingsOf } from '../../api/transport/stream-settings.ts'
+import { streamSettingsOf } from '../../api/transport/retry/stream-settings.ts'
 import type { CacheView } from '../../cache/views/cache-view.ts'
 import { storeKey } from '../../cache/store/object-key.ts'
 import { checkNamespace } from '../../cache/views/view-options.ts'

@@ -1,6 +1,6 @@
 import { toFetchResponse } from '../../adapters/http-transport.ts'
 import type { KubeClient } from '../../api/kube-client.ts'
-import { sendRawRequest } from '../../api/transport/raw-request.ts'
+import { sendRawRequest } from '../../api/transport/connection/raw-request.ts'
 import { transportOf } from '../../api/transport/transport.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { logWarning } from '../../lib/warnings.ts'

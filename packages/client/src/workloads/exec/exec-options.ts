@@ -3,7 +3,7 @@ import type { CallLimits } from '../../lib/deadline.ts'
 import { isBytes, isWebStream } from '../../lib/platform.ts'
 import { type Rules, duration, ofType, withMethods } from '../../lib/validate.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
-import { validateLimits } from '../../api/transport/call-limits.ts'
+import { validateLimits } from '../../api/transport/options/call-limits.ts'
 
 /**
  * Options of {@link execInPod} and {@link attachToPod}. `timeoutMs` covers the whole command.

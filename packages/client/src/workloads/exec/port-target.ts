@@ -1,7 +1,7 @@
 import type { CallLimits } from '../../lib/deadline.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
-import { collectionPath, objectPath } from '../../api/transport/paths.ts'
+import { collectionPath, objectPath } from '../../api/transport/request/paths.ts'
 import { type PodResource, podPath, rethrowPodError } from '../pod-request.ts'
 import { matchLabels } from '../../api/resource/selectors.ts'
 import type { KindType } from '../../api/types/inference.ts'

@@ -1,6 +1,6 @@
 // The watches of `followLogs`. They outlast an outage, but fail the call if a permission or the resource is missing.
 import type { ResourceClient, Selection } from '../../api/resource/resource-client.ts'
-import { isTransientError } from '../../api/transport/failed-attempt.ts'
+import { isTransientError } from '../../api/transport/retry/failed-attempt.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isPermanent } from '../../failures/classify.ts'
 import { StartUpGrace } from '../../failures/start-up.ts'

@@ -1,5 +1,5 @@
-import { retryOperation } from '../../api/transport/retry-operation.ts'
-import { collectionPath } from '../../api/transport/paths.ts'
+import { retryOperation } from '../../api/transport/retry/retry-operation.ts'
+import { collectionPath } from '../../api/transport/request/paths.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { startWatchdog } from '../../lib/clock.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'

@@ -1,10 +1,10 @@
 // Ends a streamed response body when the client closes. The body is still being read after the call has returned, and
 // a custom transport may ignore its abort signal.
-import { ownIfFromNetwork } from '../../adapters/network-error.ts'
-import type { NodeStream } from '../../adapters/streams.ts'
-import { onAbort } from '../../lib/signal.ts'
-import type { ChunkReader } from '../../protocol/json-lines.ts'
-import { type BoundCall, isClientClosed } from './lifetime.ts'
+import { ownIfFromNetwork } from '../../../adapters/network-error.ts'
+import type { NodeStream } from '../../../adapters/streams.ts'
+import { onAbort } from '../../../lib/signal.ts'
+import type { ChunkReader } from '../../../protocol/json-lines.ts'
+import { type BoundCall, isClientClosed } from '../lifetime.ts'
 
 /** Wraps a reader so that it throws the abort reason if the call aborts. The call is released when the body ends. */
 export function bindReader(reader: ChunkReader, { signal, release, end }: BoundCall): ChunkReader {

@@ -5,11 +5,11 @@ import {
   responseForCaller,
   streamOfChunks,
   withBody,
-} from '../../adapters/fetch/response.ts'
-import { RawResponse } from '../../adapters/http-transport.ts'
-import { isNodeStream, observeReader } from '../../adapters/streams.ts'
-import { isWebStream } from '../../lib/platform.ts'
-import { sharedState } from '../../lib/shared-state.ts'
+} from '../../../adapters/fetch/response.ts'
+import { RawResponse } from '../../../adapters/http-transport.ts'
+import { isNodeStream, observeReader } from '../../../adapters/streams.ts'
+import { isWebStream } from '../../../lib/platform.ts'
+import { sharedState } from '../../../lib/shared-state.ts'
 import {
   type ByteStream,
   type ChunkListener,
@@ -17,11 +17,11 @@ import {
   jsonLines,
   lineBatches,
   textOf,
-} from '../../protocol/json-lines.ts'
-import { type Listener, isWatchListener } from '../../facts/observe-stream.ts'
-import { inheritHistory } from '../../failures/write-outcome.ts'
+} from '../../../protocol/json-lines.ts'
+import { type Listener, isWatchListener } from '../../../facts/observe-stream.ts'
+import { inheritHistory } from '../../../failures/write-outcome.ts'
 import { bindNodeStream, bindReader } from './bound-body.ts'
-import type { BoundCall } from './lifetime.ts'
+import type { BoundCall } from '../lifetime.ts'
 import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, withProgress } from './reply-content.ts'
 
 type Origin = Reply & { readonly reader?: ChunkReader }

@@ -1,7 +1,7 @@
 // Converts a `KubeRequest` to the request that an HTTP library receives.
-import type { TransportRequest } from '../../adapters/http-transport.ts'
-import type { KubeRequest } from './kube-request.ts'
-import { mayBecomeGet } from './redirects.ts'
+import type { TransportRequest } from '../../../adapters/http-transport.ts'
+import type { KubeRequest } from '../kube-request.ts'
+import { mayBecomeGet } from '../response/redirects.ts'
 
 export function toTransportRequest(
   request: KubeRequest,

@@ -1,8 +1,8 @@
-import { showingCaller } from '../../lib/caller-stack.ts'
-import { withDeadline } from '../../lib/deadline.ts'
-import { sessionOptions } from './call-options.ts'
-import { withDefaultTimeout } from './default-timeout.ts'
-import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
+import { showingCaller } from '../../../lib/caller-stack.ts'
+import { withDeadline } from '../../../lib/deadline.ts'
+import { sessionOptions } from '../options/call-options.ts'
+import { withDefaultTimeout } from '../options/default-timeout.ts'
+import type { CallOptions, KubeRequest, KubeSender } from '../kube-request.ts'
 import { retryOperation } from './retry-operation.ts'
 
 /**

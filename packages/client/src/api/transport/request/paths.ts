@@ -1,7 +1,7 @@
-import { describeValue, isRecord } from '../../lib/validate.ts'
-import type { KubeRequest } from './kube-request.ts'
-import { REQUEST_ARGUMENTS, RESOURCE_ARGUMENTS, nameRemedy, slashRemedy } from '../explain/arguments.ts'
-import { withRemedy } from '../explain/remedy.ts'
+import { describeValue, isRecord } from '../../../lib/validate.ts'
+import type { KubeRequest } from '../kube-request.ts'
+import { REQUEST_ARGUMENTS, RESOURCE_ARGUMENTS, nameRemedy, slashRemedy } from '../../explain/arguments.ts'
+import { withRemedy } from '../../explain/remedy.ts'
 
 /**
  * Validates a path segment as client-go does, and escapes it. Escaping alone is not enough: URL parsers resolve `%2e%2e`,

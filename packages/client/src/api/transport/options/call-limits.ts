@@ -1,10 +1,10 @@
-import { limitsRemedy } from '../explain/idle-calls.ts'
-import { namespaceOptionRemedy } from '../explain/namespaces.ts'
-import { explaining } from '../explain/remedy.ts'
-import { ownError } from '../../lib/caller-stack.ts'
-import type { CallLimits } from '../../lib/deadline.ts'
-import { SIGNAL } from '../../lib/signal.ts'
-import { type Rules, atLeast, validateOptions } from '../../lib/validate.ts'
+import { limitsRemedy } from '../../explain/idle-calls.ts'
+import { namespaceOptionRemedy } from '../../explain/namespaces.ts'
+import { explaining } from '../../explain/remedy.ts'
+import { ownError } from '../../../lib/caller-stack.ts'
+import type { CallLimits } from '../../../lib/deadline.ts'
+import { SIGNAL } from '../../../lib/signal.ts'
+import { type Rules, atLeast, validateOptions } from '../../../lib/validate.ts'
 
 export const LIMIT_RULES: Rules<CallLimits> = {
   signal: SIGNAL,

@@ -1,11 +1,11 @@
 // Detects writes that a redirect turns into a GET. A KubeClient's transports follow only redirects that keep the
 // method.
-import type { TransportResponse } from '../../adapters/http-transport.ts'
-import { followedRedirectOf, hidesRedirects, lostWriteError } from '../../adapters/redirected-write.ts'
-import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
-import { isWrite } from '../../protocol/redirect.ts'
-import { isUnstoredSubresource, parseRequest } from '../../protocol/request-path.ts'
-import type { KubeRequest } from './kube-request.ts'
+import type { TransportResponse } from '../../../adapters/http-transport.ts'
+import { followedRedirectOf, hidesRedirects, lostWriteError } from '../../../adapters/redirected-write.ts'
+import type { KubeList, KubeObject } from '../../../protocol/kube-types.ts'
+import { isWrite } from '../../../protocol/redirect.ts'
+import { isUnstoredSubresource, parseRequest } from '../../../protocol/request-path.ts'
+import type { KubeRequest } from '../kube-request.ts'
 
 /**
  * Whether a redirect is allowed to turn this write into a GET. Only the `proxy` subresource allows that, because an

@@ -1,7 +1,7 @@
 import { ownOptions } from './own-options.ts'
-import { defaultTimeoutMs } from '../../failures/time-options.ts'
-import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
-import { settingsOf, transportOf } from './transport.ts'
+import { defaultTimeoutMs } from '../../../failures/time-options.ts'
+import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from '../kube-request.ts'
+import { settingsOf, transportOf } from '../transport.ts'
 
 /** Adds the client's `timeoutMs` to the options of a call that sets none. */
 export function withDefaultTimeout<Options extends CallOptions>(client: KubeSender, given: Options): Options {

@@ -1,20 +1,20 @@
 // `KubeClient.fetch`. A request takes the client's usual route: the deadline, the headers, the session and the transport.
-import { connections } from '../../adapters/connection.ts'
-import type { Fetch } from '../../adapters/fetch/fetch.ts'
-import type { HttpTransport } from '../../adapters/http-transport.ts'
-import { isNetworkFailure } from '../../adapters/network-error.ts'
-import { ownError, withCallerStack } from '../../lib/caller-stack.ts'
-import { abortable, withDeadline } from '../../lib/deadline.ts'
-import { fieldsOf } from '../../lib/thrown.ts'
-import { resolveUrl } from '../../protocol/request-path.ts'
-import type { RequestOptions } from '../../session/index.ts'
-import { checkRequestOptions } from '../../session/internal.ts'
-import { inheritHistory, rememberDoubt } from '../../failures/write-outcome.ts'
+import { connections } from '../../../adapters/connection.ts'
+import type { Fetch } from '../../../adapters/fetch/fetch.ts'
+import type { HttpTransport } from '../../../adapters/http-transport.ts'
+import { isNetworkFailure } from '../../../adapters/network-error.ts'
+import { ownError, withCallerStack } from '../../../lib/caller-stack.ts'
+import { abortable, withDeadline } from '../../../lib/deadline.ts'
+import { fieldsOf } from '../../../lib/thrown.ts'
+import { resolveUrl } from '../../../protocol/request-path.ts'
+import type { RequestOptions } from '../../../session/index.ts'
+import { checkRequestOptions } from '../../../session/internal.ts'
+import { inheritHistory, rememberDoubt } from '../../../failures/write-outcome.ts'
 import { createConnection } from './connection.ts'
-import { withDefaultTimeout } from './default-timeout.ts'
-import { ObjectPlace, exchange } from './exchange.ts'
+import { withDefaultTimeout } from '../options/default-timeout.ts'
+import { ObjectPlace, exchange } from '../exchange.ts'
 import { toRawRequest } from './fetch-arguments.ts'
-import type { KubeSender } from './kube-request.ts'
+import type { KubeSender } from '../kube-request.ts'
 import type { RawRequest } from './raw-request.ts'
 import {
   confined,
@@ -24,9 +24,9 @@ import {
   sendRawRequest,
   withRefresh,
 } from './raw-request.ts'
-import { fetchResultOf } from './reply.ts'
-import { type Reply, errorOfBuffered } from './reply-content.ts'
-import { type Transport, transportOf } from './transport.ts'
+import { fetchResultOf } from '../response/reply.ts'
+import { type Reply, errorOfBuffered } from '../response/reply-content.ts'
+import { type Transport, transportOf } from '../transport.ts'
 
 export function createFetch(client: KubeSender): Fetch {
   const transport = transportOf(client)

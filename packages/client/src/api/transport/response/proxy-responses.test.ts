@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { stubClient } from '../../../test/support/stubs/stub-client.ts'
+import { stubClient } from '../../../../test/support/stubs/stub-client.ts'
 
 const path = '/api/v1/namespaces/default/services/web/proxy/reload'
 

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { BASE, type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
-import { openResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
-import { Informer } from '../../cache/informer.ts'
-import { waitFor } from '../../workloads/wait/wait-for.ts'
-import { delay } from '../../lib/clock.ts'
-import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import type { SessionOptions } from '../../session/options.ts'
-import { podLogs } from '../../workloads/logs/pod-logs.ts'
-import { KubeClient } from '../kube-client.ts'
+import { BASE, type Cluster, settle, startCluster } from '../../../../test/support/clusters/cluster.ts'
+import { openResponse, stubClient } from '../../../../test/support/stubs/stub-client.ts'
+import { Informer } from '../../../cache/informer.ts'
+import { waitFor } from '../../../workloads/wait/wait-for.ts'
+import { delay } from '../../../lib/clock.ts'
+import { FreshReadSession } from '../../../session/fresh-read-session.ts'
+import type { SessionOptions } from '../../../session/options.ts'
+import { podLogs } from '../../../workloads/logs/pod-logs.ts'
+import { KubeClient } from '../../kube-client.ts'
 
 let cluster: Cluster
 let latencyMs: number

@@ -1,17 +1,17 @@
 // Requests that a caller has written itself, in the terms of HTTP. They get the client's credentials, so neither they
 // nor their redirects may leave its `baseURL`.
-import type { HttpTransport, TransportRequest, TransportResponse } from '../../adapters/http-transport.ts'
-import { withoutBodyTimeout } from '../../adapters/undici/internals.ts'
-import { ownError } from '../../lib/caller-stack.ts'
-import { abortable } from '../../lib/deadline.ts'
-import { type ByteStream, discard } from '../../protocol/json-lines.ts'
-import { MAX_REDIRECTS, isWrite, redirectTarget } from '../../protocol/redirect.ts'
-import { asksForStream, resolveUrl } from '../../protocol/request-path.ts'
-import { inheritHistory } from '../../failures/write-outcome.ts'
-import { KubeError } from '../kube-error.ts'
-import { isIdentityHeader } from './identity/identity-headers.ts'
-import { checkedPath } from './paths.ts'
-import type { Transport } from './transport.ts'
+import type { HttpTransport, TransportRequest, TransportResponse } from '../../../adapters/http-transport.ts'
+import { withoutBodyTimeout } from '../../../adapters/undici/internals.ts'
+import { ownError } from '../../../lib/caller-stack.ts'
+import { abortable } from '../../../lib/deadline.ts'
+import { type ByteStream, discard } from '../../../protocol/json-lines.ts'
+import { MAX_REDIRECTS, isWrite, redirectTarget } from '../../../protocol/redirect.ts'
+import { asksForStream, resolveUrl } from '../../../protocol/request-path.ts'
+import { inheritHistory } from '../../../failures/write-outcome.ts'
+import { KubeError } from '../../kube-error.ts'
+import { isIdentityHeader } from '../identity/identity-headers.ts'
+import { checkedPath } from '../request/paths.ts'
+import type { Transport } from '../transport.ts'
 
 /** A request that is sent as it is written. */
 export interface RawRequest {

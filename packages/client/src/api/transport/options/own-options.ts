@@ -1,5 +1,5 @@
-import { withInherited } from '../../lib/validate.ts'
-import { CALL_RULES } from '../../session/internal.ts'
+import { withInherited } from '../../../lib/validate.ts'
+import { CALL_RULES } from '../../../session/internal.ts'
 
 /** The options of the calls that have no table of rules, because they pass most of their options on. */
 const NAMES = `allVersions allowWatchBookmarks container continue dryRun fieldManager fieldSelector fieldValidation force

@@ -1,8 +1,8 @@
-import { ownError } from '../../lib/caller-stack.ts'
-import type { RequestOptions } from '../../session/index.ts'
-import { checkRequestOptions, isRequestOption } from '../../session/internal.ts'
-import { callOptionRemedy } from '../explain/options.ts'
-import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
+import { ownError } from '../../../lib/caller-stack.ts'
+import type { RequestOptions } from '../../../session/index.ts'
+import { checkRequestOptions, isRequestOption } from '../../../session/internal.ts'
+import { callOptionRemedy } from '../../explain/options.ts'
+import { type CallOptions, type KubeRequest, requestInfo } from '../kube-request.ts'
 
 /** The options of a call that concern the session. Throws a TypeError for an unknown or invalid one. */
 export function sessionOptions(options: CallOptions, request?: KubeRequest): RequestOptions {

@@ -1,11 +1,11 @@
-import { delay } from '../../lib/clock.ts'
-import type { RequestOptions } from '../../session/index.ts'
-import { type Attempts, type Result, overrideSettings, retryAttempts } from '../../session/internal.ts'
+import { delay } from '../../../lib/clock.ts'
+import type { RequestOptions } from '../../../session/index.ts'
+import { type Attempts, type Result, overrideSettings, retryAttempts } from '../../../session/internal.ts'
 import { failedAttempt } from './failed-attempt.ts'
-import type { CallOptions, KubeSender } from './kube-request.ts'
-import { bindToClient, transportOf } from './transport.ts'
-import { patienceMs } from '../../failures/time-options.ts'
-import { classified } from '../../failures/classify.ts'
+import type { CallOptions, KubeSender } from '../kube-request.ts'
+import { bindToClient, transportOf } from '../transport.ts'
+import { patienceMs } from '../../../failures/time-options.ts'
+import { classified } from '../../../failures/classify.ts'
 
 /** Describes the request that {@link retryOperation} retries, and how long to keep retrying. */
 export interface Operation extends Pick<

@@ -1,4 +1,4 @@
-import { FetchRequest, type FreshRequestInit } from '../../adapters/fetch/request.ts'
+import { FetchRequest, type FreshRequestInit } from '../../../adapters/fetch/request.ts'
 import { type RawRequest, refuseIdentityHeaders, targetBelow } from './raw-request.ts'
 
 /** The transport sets these itself. `host` could lead a gateway to another server, and HTTP/2 forbids the others. */

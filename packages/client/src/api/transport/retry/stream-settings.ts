@@ -1,7 +1,7 @@
-import type { Environment } from '../../failures/backoff.ts'
+import type { Environment } from '../../../failures/backoff.ts'
 import { failedAttempt } from './failed-attempt.ts'
-import type { KubeSender } from './kube-request.ts'
-import { settingsOf } from './transport.ts'
+import type { KubeSender } from '../kube-request.ts'
+import { settingsOf } from '../transport.ts'
 
 /** Returns the settings that determine a stream's delays between reconnections. */
 export function streamSettingsOf(

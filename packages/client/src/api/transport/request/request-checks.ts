@@ -1,14 +1,14 @@
 // Finds the mistakes in a request that the server would accept without an error.
-import { ownError } from '../../lib/caller-stack.ts'
-import { checkOptionName } from '../../lib/validate.ts'
-import { type WarningSession, warnOnce } from '../../lib/warnings.ts'
-import { type EncodedJson, type OnLostValue, stringifyJson } from '../../protocol/json.ts'
-import { isUnstoredSubresource } from '../../protocol/request-path.ts'
-import { moveStringData } from '../values/string-data.ts'
-import { explaining } from '../explain/remedy.ts'
-import { fieldAsLabelWarning, spacedValueWarning, undefinedSelectorWarning } from '../explain/selectors.ts'
-import { bodyProblems, fieldAt, lacksReplicas, lostValueMessage } from '../explain/values.ts'
-import { type KubeRequest, requestInfo } from './kube-request.ts'
+import { ownError } from '../../../lib/caller-stack.ts'
+import { checkOptionName } from '../../../lib/validate.ts'
+import { type WarningSession, warnOnce } from '../../../lib/warnings.ts'
+import { type EncodedJson, type OnLostValue, stringifyJson } from '../../../protocol/json.ts'
+import { isUnstoredSubresource } from '../../../protocol/request-path.ts'
+import { moveStringData } from '../../values/string-data.ts'
+import { explaining } from '../../explain/remedy.ts'
+import { fieldAsLabelWarning, spacedValueWarning, undefinedSelectorWarning } from '../../explain/selectors.ts'
+import { bodyProblems, fieldAt, lacksReplicas, lostValueMessage } from '../../explain/values.ts'
+import { type KubeRequest, requestInfo } from '../kube-request.ts'
 
 /** Bodies that fetch accepts, and that JSON would turn into `{}`. */
 const NOT_JSON = /\b(ArrayBuffer|Blob|File|FormData|ReadableStream|URLSearchParams)]$/

@@ -1,13 +1,13 @@
 import { text } from 'node:stream/consumers'
 import ky, { isNetworkError } from 'ky'
 import { describe, expect, it } from 'vitest'
-import { TOKEN, connected } from '../../../test/support/connected.ts'
-import { POD, PODS, POD_LIST, gzipped, reply, throttled } from '../../../test/support/stubs/recording-server.ts'
-import { openResponse, statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
-import { triesOf } from '../../failures/history.ts'
-import { mayHaveBeenApplied } from '../../failures/write-outcome.ts'
-import { KubeClient } from '../kube-client.ts'
-import { isAlreadyExists, isConflict, isNotFound } from '../kube-error.ts'
+import { TOKEN, connected } from '../../../../test/support/connected.ts'
+import { POD, PODS, POD_LIST, gzipped, reply, throttled } from '../../../../test/support/stubs/recording-server.ts'
+import { openResponse, statusResponse, stubClient } from '../../../../test/support/stubs/stub-client.ts'
+import { triesOf } from '../../../failures/history.ts'
+import { mayHaveBeenApplied } from '../../../failures/write-outcome.ts'
+import { KubeClient } from '../../kube-client.ts'
+import { isAlreadyExists, isConflict, isNotFound } from '../../kube-error.ts'
 
 const CREATE = { method: 'POST', body: JSON.stringify(POD) }
 const ROUTES = [

@@ -1,5 +1,5 @@
-import type { RequestOptions } from '../../session/index.ts'
-import type { Settings } from '../../session/internal.ts'
+import type { RequestOptions } from '../../../session/index.ts'
+import type { Settings } from '../../../session/internal.ts'
 
 /** Returns the options that the new session of `kube.with({ session })` inherits from the original client's session. */
 export function inheritedOptions(

@@ -1,7 +1,7 @@
-import { isNetworkFailure } from '../../adapters/network-error.ts'
-import { causeOf } from '../../lib/timeout-error.ts'
-import { classified, failureOf, isTransient, noResponse } from '../../failures/classify.ts'
-import type { Result } from '../../session/internal.ts'
+import { isNetworkFailure } from '../../../adapters/network-error.ts'
+import { causeOf } from '../../../lib/timeout-error.ts'
+import { classified, failureOf, isTransient, noResponse } from '../../../failures/classify.ts'
+import type { Result } from '../../../session/internal.ts'
 
 /** Converts the error of a `KubeClient` call to a `Result`, whose outcome tells a retry loop whether to retry. */
 export function failedAttempt(error: unknown, now: number, retriesAnyServerError = false): Result {

@@ -1,14 +1,14 @@
 // Lends a client's server, credentials and connections to an adapter, whose session then owns the deadline.
-import type { Connection, ConnectionCall } from '../../adapters/connection.ts'
-import type { HttpTransport } from '../../adapters/http-transport.ts'
-import { withDeadline } from '../../lib/deadline.ts'
-import { markLoginError } from '../../lib/login-errors.ts'
-import { AttemptLogin } from './attempt-login.ts'
-import { givenTimeoutMs, withDefaultTimeout } from './default-timeout.ts'
+import type { Connection, ConnectionCall } from '../../../adapters/connection.ts'
+import type { HttpTransport } from '../../../adapters/http-transport.ts'
+import { withDeadline } from '../../../lib/deadline.ts'
+import { markLoginError } from '../../../lib/login-errors.ts'
+import { AttemptLogin } from '../attempt-login.ts'
+import { givenTimeoutMs, withDefaultTimeout } from '../options/default-timeout.ts'
 import { toRawRequest } from './fetch-arguments.ts'
-import type { KubeSender } from './kube-request.ts'
+import type { KubeSender } from '../kube-request.ts'
 import { refuseHiddenRedirect, refuseIdentityHeaders, sendRawRequest, targetBelow } from './raw-request.ts'
-import { transportOf } from './transport.ts'
+import { transportOf } from '../transport.ts'
 
 export function createConnection(client: KubeSender): Connection {
   const transport = transportOf(client)

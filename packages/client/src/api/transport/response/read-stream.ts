@@ -1,7 +1,7 @@
-import { hasHiddenDeadline, ownSignal } from '../../lib/deadline.ts'
-import { onAbort, checkedSignal } from '../../lib/signal.ts'
-import type { ByteStream } from '../../protocol/json-lines.ts'
-import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
+import { hasHiddenDeadline, ownSignal } from '../../../lib/deadline.ts'
+import { onAbort, checkedSignal } from '../../../lib/signal.ts'
+import type { ByteStream } from '../../../protocol/json-lines.ts'
+import type { CallOptions, KubeRequest, KubeSender } from '../kube-request.ts'
 
 /**
  * Iterates over a decoded streaming response, and closes the connection however the iteration ends.

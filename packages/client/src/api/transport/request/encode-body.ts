@@ -1,9 +1,9 @@
-import { jsonOf, messageOf } from '../../lib/platform.ts'
-import { logWarning } from '../../lib/warnings.ts'
-import { stringifyJson } from '../../protocol/json.ts'
-import type { FreshReadSession } from '../../session/index.ts'
-import { KubeError, isNotFound } from '../kube-error.ts'
-import type { CallOptions, KubeRequest } from './kube-request.ts'
+import { jsonOf, messageOf } from '../../../lib/platform.ts'
+import { logWarning } from '../../../lib/warnings.ts'
+import { stringifyJson } from '../../../protocol/json.ts'
+import type { FreshReadSession } from '../../../session/index.ts'
+import { KubeError, isNotFound } from '../../kube-error.ts'
+import type { CallOptions, KubeRequest } from '../kube-request.ts'
 import { checkValues, stringifyBody } from './request-checks.ts'
 
 /** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
