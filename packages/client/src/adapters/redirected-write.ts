@@ -12,7 +12,6 @@ interface Outgoing {
   readonly method: string
   readonly headers: Readonly<Record<string, string>>
   readonly redirect?: RequestRedirect
-  readonly mayBecomeGet?: true
 }
 
 /** A response from any transport. Only a fetch `Response` has `url` and `redirected`. */
@@ -44,8 +43,7 @@ export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
   request: Q,
   isPlainFetch = false,
 ): Promise<R> {
-  if (!isWrite(request.method) || request.mayBecomeGet || request.redirect || hidesRedirects())
-    return send(url, request)
+  if (!isWrite(request.method) || request.redirect || hidesRedirects()) return send(url, request)
   for (let redirects = 0; ; redirects++) {
     const response = await send(url, { ...request, redirect: 'manual' })
     // Resolve the target against `response.url`, because `send` may have rewritten the URL.

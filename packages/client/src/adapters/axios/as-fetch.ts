@@ -55,7 +55,7 @@ export function axiosTransport(
     const isStreamed = !!resource && (resource.verb === 'watch' || isUnstoredSubresource(resource))
     const { transformRequest = [] } = instance.defaults as Defaults
     let guard: Guard | undefined
-    if (isWrite(method) && !request.mayBecomeGet) guard = methodGuard(method)
+    if (isWrite(method)) guard = methodGuard(method)
     else if (resource?.verb === 'list' && method !== 'HEAD') guard = lengthGuard(limit)
     const transforms = [guard?.transformRequest, bypass && skippingHttpCache(bypass)].filter(Boolean)
     // Give axios a new signal per request, so that its listeners do not pile up on a signal that many calls share.

@@ -68,6 +68,11 @@ export class FetchRequest {
     return !body && !this.#request && { ...init, headers: [...this.headers] }
   }
 
+  /** The `Request` object, if the caller has passed one. */
+  get original(): Request | undefined {
+    return this.#request
+  }
+
   /** Whether the input is a Request that may hold an undici dispatcher, which copying it to a new URL would drop. */
   get mayHideDispatcher(): boolean {
     return !!this.#request && !this.init.dispatcher && acceptsDispatcher(this.#request)

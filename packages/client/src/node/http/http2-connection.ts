@@ -33,6 +33,12 @@ const CONNECTION_WINDOW_BYTES = 2 ** 30
  */
 const MAX_SESSION_MEMORY_MB = 4096
 
+/**
+ * Frames that were in flight when we reset their stream count as invalid, so many aborts would end the connection. A
+ * client accepts this option too, although Node's types have it only for servers.
+ */
+const ANY_INVALID_FRAMES = { maxSessionInvalidFrames: 2 ** 32 - 1 }
+
 /** Node reports this value for a server that announces no limit for headers. */
 const NO_LIMIT = 2 ** 32 - 1
 
@@ -85,6 +91,7 @@ export class Http2Connection {
     const session = http2.connect(origin, {
       createConnection: () => socket,
       maxSessionMemory: MAX_SESSION_MEMORY_MB,
+      ...ANY_INVALID_FRAMES,
       maxSendHeaderBlockLength: MAX_REQUEST_HEADER_BYTES,
       maxHeaderListPairs: MAX_RESPONSE_HEADER_BYTES / HEADER_OVERHEAD_BYTES,
       settings: {

@@ -1,6 +1,7 @@
+import { getEventListeners } from 'node:events'
 import { text } from 'node:stream/consumers'
 import ky, { isNetworkError } from 'ky'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { TOKEN, connected } from '../../../../test/support/connected.ts'
 import { POD, PODS, POD_LIST, gzipped, reply, throttled } from '../../../../test/support/stubs/recording-server.ts'
 import { openResponse, statusResponse, stubClient } from '../../../../test/support/stubs/stub-client.ts'
@@ -247,6 +248,37 @@ describe('kube.fetch', () => {
       expect((await kube.fetch(`${PODS}/${name}`)).url).toContain(name)
     },
   )
+
+  it.each([`${PODS}/a`, PODS, `${PODS}/a/log`])("leaves the caller's signal once it has read %s", async (path) => {
+    const { kube } = await connected()
+    const { signal } = new AbortController()
+    await (await kube.fetch(path, { signal })).text()
+    expect(getEventListeners(signal, 'abort')).toEqual([])
+  })
+
+  it('refreshes the credentials only once in a call with retries', async () => {
+    const headers = vi.fn(({ refresh }: { refresh: boolean }) => ({ authorization: String(refresh) }))
+    const statuses = [401, 429, 401, 200]
+    const respond = () => new Response('{}', { status: statuses.shift()!, headers: { 'retry-after': '1' } })
+    const { kube, clock } = stubClient(respond, { headers })
+    const response = kube.fetch(PODS, CREATE)
+    await clock.step(5000)
+    expect((await response).status).toBe(401)
+    expect(headers.mock.calls.filter(([{ refresh }]) => refresh)).toHaveLength(1)
+  })
+
+  it('shares no read between the users of a headers function', async () => {
+    const users = ['a', 'b']
+    const echo = (_url: URL, request: Request) => Response.json({ user: request.headers.get('authorization') })
+    const { kube } = stubClient(echo, { headers: () => ({ authorization: users.shift()! }) })
+    const read = async () => (await kube.fetch(`${PODS}?resourceVersion=0`, { freshRead: { share: true } })).json()
+    expect(await Promise.all([read(), read()])).toEqual([{ user: 'a' }, { user: 'b' }])
+  })
+
+  it('applies maxResponseBytes to a body that the session buffers', async () => {
+    const { kube } = await connected({ maxResponseBytes: 10 })
+    await expect(kube.fetch(PODS)).rejects.toThrow('maxResponseBytes')
+  })
 
   it('names an option that it does not know', async () => {
     const { kube } = stubClient(() => new Response())

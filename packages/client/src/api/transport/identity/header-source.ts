@@ -31,6 +31,14 @@ export class KubeconfigHeaders {
   }
 }
 
+/** How one request uses a {@link HeaderSource}. */
+export interface HeaderUse {
+  readonly isWrite?: boolean | undefined
+  /** The result of an earlier {@link HeaderSource.load} for this request. */
+  readonly loadedHeaders?: Record<string, string> | undefined
+  readonly mayRefresh?: boolean | undefined
+}
+
 /** Supplies request headers, and refreshes them once after a 401. */
 export class HeaderSource {
   readonly #source: HeaderValues | HeadersProvider
@@ -65,20 +73,19 @@ export class HeaderSource {
   async use<T>(
     signal: AbortSignal | undefined,
     sendRequest: (headers: Record<string, string>) => Promise<T>,
-    { mayRefresh, isWrite }: { readonly mayRefresh: boolean; readonly isWrite: boolean },
+    { mayRefresh, isWrite, loadedHeaders }: HeaderUse,
   ): Promise<T> {
     const source = this.#source
     const send = (given: Record<string, string>): Promise<T> => sendRequest(this.#withImpersonation(given))
-    const asUnsent = (error: unknown, earlierDoubt: boolean | undefined): unknown => {
-      // An abort's reason can also end other requests, which were sent.
-      if (isWrite && !signal?.aborted) rememberDoubt(error, earlierDoubt)
-      return error
-    }
     let headers: Record<string, string>
-    try {
-      headers = typeof source === 'function' ? await this.#load(source, signal) : this.#normalize(source)
-    } catch (error) {
-      throw asUnsent(error, false)
+    if (typeof source === 'function') {
+      headers = loadedHeaders ?? (await this.load(signal, isWrite))
+    } else {
+      try {
+        headers = this.#normalize(source)
+      } catch (error) {
+        throw asUnsent(error, false, isWrite, signal)
+      }
     }
     try {
       return await send(headers)
@@ -87,7 +94,7 @@ export class HeaderSource {
       this.#refreshTransport?.()
       if (typeof source === 'function') {
         const refreshed = await abortable(this.#refresh(source, headers), signal).catch((failure: unknown) => {
-          throw asUnsent(failure, doubtOf(error))
+          throw asUnsent(failure, doubtOf(error), isWrite, signal)
         })
         return send(toRecord(refreshed))
       }
@@ -101,15 +108,16 @@ export class HeaderSource {
     return { ...this.#impersonation(), ...headers }
   }
 
-  async #load(provider: HeadersProvider, signal: AbortSignal | undefined): Promise<Record<string, string>> {
-    signal?.throwIfAborted()
-    this.#latest = toRecord(
-      await abortable(
-        trackPreparation(() => provider({ refresh: false, signal })),
-        signal,
-      ),
-    )
-    return this.#latest
+  /** Calls the provider. The source must not be static. */
+  async load(signal: AbortSignal | undefined, isWrite: boolean | undefined): Promise<Record<string, string>> {
+    const provider = this.#source as HeadersProvider
+    try {
+      signal?.throwIfAborted()
+      const loading = trackPreparation(() => provider({ refresh: false, signal }))
+      return (this.#latest = toRecord(await abortable(loading, signal)))
+    } catch (error) {
+      throw asUnsent(error, false, isWrite, signal)
+    }
   }
 
   /** Normalizes static headers. Normalizing is slow, so the result is reused until the application changes them. */
@@ -132,6 +140,17 @@ export class HeaderSource {
     const key = JSON.stringify(rejected)
     return this.#refreshes.getOrInsertComputed(key, () => start().finally(() => this.#refreshes.delete(key)))
   }
+}
+
+function asUnsent(
+  error: unknown,
+  earlierDoubt: boolean | undefined,
+  isWrite: boolean | undefined,
+  signal: AbortSignal | undefined,
+): unknown {
+  // An abort's reason can also end other requests, which were sent.
+  if (isWrite && !signal?.aborted) rememberDoubt(error, earlierDoubt)
+  return error
 }
 
 type HeaderEntries = readonly (readonly [string, string])[]

@@ -1,7 +1,6 @@
 // Converts a `KubeRequest` to the request that an HTTP library receives.
 import type { TransportRequest } from '../../../adapters/http-transport.ts'
 import type { KubeRequest } from '../kube-request.ts'
-import { mayBecomeGet } from '../response/redirects.ts'
 
 export function toTransportRequest(
   request: KubeRequest,
@@ -14,7 +13,6 @@ export function toTransportRequest(
     headers,
     ...(body !== undefined && { body }),
     ...(signal && { signal }),
-    ...(mayBecomeGet(request) && { mayBecomeGet: true }),
   }
 }
 

@@ -4,16 +4,8 @@ import type { TransportResponse } from '../../../adapters/http-transport.ts'
 import { followedRedirectOf, hidesRedirects, lostWriteError } from '../../../adapters/redirected-write.ts'
 import type { KubeList, KubeObject } from '../../../protocol/kube-types.ts'
 import { isWrite } from '../../../protocol/redirect.ts'
-import { isUnstoredSubresource, parseRequest } from '../../../protocol/request-path.ts'
-import type { KubeRequest } from '../kube-request.ts'
-
-/**
- * Whether a redirect is allowed to turn this write into a GET. Only the `proxy` subresource allows that, because an
- * application may redirect to the result of a write.
- */
-export function mayBecomeGet(request: KubeRequest): boolean {
-  return isWrite(request.method) && resourceOf(request)?.subresource === 'proxy'
-}
+import { isUnstoredSubresource } from '../../../protocol/request-path.ts'
+import { type KubeRequest, requestInfo } from '../kube-request.ts'
 
 /** Throws if the body shows that a redirect turned a write into a GET. Browsers follow redirects without asking. */
 export function refuseResultOfGet(response: TransportResponse, request: KubeRequest, json: object | undefined): void {
@@ -25,10 +17,6 @@ export function refuseResultOfGet(response: TransportResponse, request: KubeRequ
   // In a browser, axios does not report whether it was redirected.
   const isSuspect =
     target === undefined ? isListed && !('redirected' in response) && hidesRedirects() : isListed || !(kind ?? metadata)
-  const resource = isSuspect && resourceOf(request)
+  const resource = isSuspect && requestInfo(request)
   if (resource && !isUnstoredSubresource(resource)) throw lostWriteError(method, target)
-}
-
-function resourceOf({ method, path }: KubeRequest): ReturnType<typeof parseRequest> {
-  return parseRequest(method, `http://server${path}`)
 }

@@ -5,7 +5,7 @@ import { RawResponse, type TransportResponse } from '../../../adapters/http-tran
 import { isStream } from '../../../adapters/streams.ts'
 import { codedError } from '../../../lib/coded-error.ts'
 import { isBytes, textOfBytes } from '../../../lib/platform.ts'
-import { bodyTooLarge, bytesOf, collectChunks, declaredSizeOf } from '../../../protocol/body.ts'
+import { bodyTooLarge, bytesOf, declaredSizeOf } from '../../../protocol/body.ts'
 import { headerValue } from '../../../protocol/headers.ts'
 import { type ByteStream, chunksOf, discard, textOf } from '../../../protocol/json-lines.ts'
 import { copyJson, parseJson } from '../../../protocol/json.ts'
@@ -33,8 +33,6 @@ export interface Reply extends Reading {
   readonly response: TransportResponse
   /** The body, if the session has buffered it. For `stream()` and error responses, the raw bytes are kept too. */
   buffered?: Content & { readonly bytes?: Uint8Array<ArrayBuffer> }
-  /** The body of a list of `KubeClient.fetch`. Only one caller may receive these chunks. */
-  chunks?: Uint8Array<ArrayBuffer>[]
   /** Passes the body of a list or a watch to the session, which needs to observe it. */
   readonly listener?: Listener
 }
@@ -51,18 +49,9 @@ export async function bufferReply(reply: Reply): Promise<object | string | undef
   return reply.buffered.json ?? (isOk(reply) ? undefined : reply.buffered.text)
 }
 
-/** Buffers a list that only the caller parses. */
-export async function bufferList(reply: Reply): Promise<unknown> {
-  const { body, headers } = reply.response
-  if (!isStream(body)) return bufferReply(reply)
-  refuseDeclaredSize(reply, body as ByteStream)
-  return (reply.chunks = await collectChunks(chunksOf(body as ByteStream), headers, reply.maxBytes))
-}
-
 /** Copies the parsed body for one caller of a shared read, so that its changes do not affect the other callers. */
 export function copyReply(reply: Reply): Reply {
-  const { buffered, chunks } = reply
-  if (chunks) return { ...reply, chunks: chunks.map((chunk) => chunk.slice()) }
+  const { buffered } = reply
   return buffered ? { ...reply, buffered: { ...buffered, json: copyJson(buffered.json) } } : reply
 }
 
@@ -174,13 +163,15 @@ export function refuseDeclaredSize({ request, response, maxBytes }: Reply, body:
 async function readBytes({ response, maxBytes }: Reply): Promise<Uint8Array<ArrayBuffer>> {
   const { body, headers } = response
   if (isStream(body)) return bytesOf(chunksOf(body as ByteStream), headers, maxBytes)
-  const bytes = isBytes(body) ? (body as Uint8Array<ArrayBuffer>) : await readTestDouble(response as Response)
+  const bytes = await readWholeBody(response)
   if (bytes.byteLength > maxBytes) throw bodyTooLarge(maxBytes)
   return bytes
 }
 
-/** Reads the body of a test double, which may have only `text()` or only `arrayBuffer()`. */
-async function readTestDouble(double: Response): Promise<Uint8Array<ArrayBuffer>> {
+/** Reads a body that is not a stream. A test double may have only `text()` or only `arrayBuffer()`. */
+export async function readWholeBody(response: TransportResponse): Promise<Uint8Array<ArrayBuffer>> {
+  if (isBytes(response.body)) return response.body as Uint8Array<ArrayBuffer>
+  const double = response as Response
   return 'text' in (double as object)
     ? new TextEncoder().encode(await double.text())
     : new Uint8Array(await double.arrayBuffer())

@@ -1,13 +1,6 @@
 // The body of a response for a KubeClient's caller, as a stream of bytes, events or lines.
-import {
-  NULL_BODY_STATUSES,
-  createResponse,
-  responseForCaller,
-  streamOfChunks,
-  withBody,
-} from '../../../adapters/fetch/response.ts'
-import { RawResponse } from '../../../adapters/http-transport.ts'
-import { isNodeStream, observeReader } from '../../../adapters/streams.ts'
+import { NULL_BODY_STATUSES, responseForCaller } from '../../../adapters/fetch/response.ts'
+import { NO_LISTENER, isNodeStream, observeReader } from '../../../adapters/streams.ts'
 import { isWebStream } from '../../../lib/platform.ts'
 import { sharedState } from '../../../lib/shared-state.ts'
 import {
@@ -18,8 +11,7 @@ import {
   lineBatches,
   textOf,
 } from '../../../protocol/json-lines.ts'
-import { type Listener, isWatchListener } from '../../../facts/observe-stream.ts'
-import { inheritHistory } from '../../../failures/write-outcome.ts'
+import { isWatchListener } from '../../../facts/observe-stream.ts'
 import { bindNodeStream, bindReader } from './bound-body.ts'
 import type { BoundCall } from '../lifetime.ts'
 import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, withProgress } from './reply-content.ts'
@@ -34,8 +26,6 @@ function originOf(stream: ByteStream): Origin {
   if (origin) return origin
   throw new TypeError('KubeClient.stream() was replaced; to change a response, use the "fetch" option')
 }
-
-const NO_LISTENER: Listener = { transform() {}, flush() {} }
 
 /**
  * Returns the response body as the same type of stream that the transport's `fetch` would return. The stream fails if
@@ -58,27 +48,6 @@ export function streamOf(reply: Reply, call: BoundCall): ByteStream {
   const stream = body ?? new Blob([]).stream()
   origins.set(stream, reply)
   return stream
-}
-
-/** Returns the response for the caller of `KubeClient.fetch`. The call is released when its body ends. */
-export function fetchResultOf(reply: Reply, call: BoundCall, origin: Pick<Response, 'url' | 'redirected'>): Response {
-  const { response, buffered, chunks, listener } = reply
-  const bytes = buffered?.bytes
-  if (bytes ?? chunks) {
-    for (const chunk of chunks ?? [bytes!]) listener?.transform(chunk)
-    listener?.flush()
-    call.release()
-  }
-  const body = chunks ? streamOfChunks(chunks) : (bytes ?? (streamOf(reply, call) as ReadableStream<Uint8Array>))
-  const result =
-    response instanceof RawResponse
-      ? createResponse(body, response.head)
-      : withBody(response, NULL_BODY_STATUSES.includes(response.status) ? null : body)
-  inheritHistory(result, reply)
-  return Object.defineProperties(result, {
-    url: { value: origin.url, configurable: true },
-    redirected: { value: origin.redirected, configurable: true },
-  })
 }
 
 /** Yields a watch's events in batches. Each event is parsed once, and shared by the session and the caller. */

@@ -18,7 +18,7 @@ export class DoubtfulWrites {
   /** Records a failed call. Returns whether it, or an identical one shortly before, may have been applied. */
   record({ exchange, settings, time, context }: Call<AdapterResponse>, isInDoubt: boolean): boolean {
     const { method, url, body } = exchange
-    const isOutermost = exchange.client?.isOutermost
+    const isOutermost = exchange.client !== undefined
     // Track a `KubeClient`'s write only if it is idempotent. The client never resends any other write that may have
     // been applied.
     if (isOutermost && !settings.idempotent) return isInDoubt

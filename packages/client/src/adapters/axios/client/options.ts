@@ -1,5 +1,5 @@
-import { listOf } from '../../lib/platform.ts'
-import type { Config } from './attempt.ts'
+import { listOf, nodeModule } from '../../../lib/platform.ts'
+import type { Config } from '../attempt.ts'
 
 const TLS = 'pass "ca", "cert" and "key" to connect(), or put them in the kubeconfig'
 const OWN_TRANSPORT = 'pass your own transport as new KubeClient({ baseURL, fetch }) or new KubeClient({ axios })'
@@ -37,4 +37,9 @@ export function refuseOwnTransport(config: Config): void {
 
 function refuse(name: string, remedy: string): never {
   throw new TypeError(`attachFreshRead: a KubeClient cannot honour axios's "${name}". Remove it; ${remedy}`)
+}
+
+/** Whether axios would choose its adapter for Node, whose streams and bytes are Node's. */
+export function isForNode(config: Config): boolean {
+  return listOf(config.adapter)[0] !== 'fetch' && !!nodeModule('node:stream')
 }

@@ -1,13 +1,13 @@
-import { once } from 'node:events'
+import { getEventListeners, once } from 'node:events'
 import type { ServerResponse } from 'node:http'
 import { Agent } from 'node:https'
-import { Readable } from 'node:stream'
+import { PassThrough, Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { inspect } from 'node:util'
 import axios, { type AxiosStatic, type CreateAxiosDefaults, create } from 'axios'
 import axiosRetry from 'axios-retry'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { TOKEN, connected } from '../../../test/support/connected.ts'
+import { TOKEN, connected } from '../../../../test/support/connected.ts'
 import {
   POD,
   PODS,
@@ -16,13 +16,13 @@ import {
   reply,
   throttled,
   truncated,
-} from '../../../test/support/stubs/recording-server.ts'
-import { stubClient } from '../../../test/support/stubs/stub-client.ts'
-import type { KubeClient } from '../../api/kube-client.ts'
-import { isNotFound } from '../../api/kube-error.ts'
-import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import { mayHaveBeenApplied } from '../../failures/write-outcome.ts'
-import { attachFreshRead } from './axios.ts'
+} from '../../../../test/support/stubs/recording-server.ts'
+import { stubClient } from '../../../../test/support/stubs/stub-client.ts'
+import type { KubeClient } from '../../../api/kube-client.ts'
+import { isNotFound } from '../../../api/kube-error.ts'
+import { FreshReadSession } from '../../../session/fresh-read-session.ts'
+import { mayHaveBeenApplied } from '../../../failures/write-outcome.ts'
+import { attachFreshRead } from '../axios.ts'
 
 const load = async (name: string) => ((await import(name)) as { default: AxiosStatic }).default
 const caught = (call: Promise<unknown>) =>
@@ -137,13 +137,90 @@ describe('axios with a client', () => {
   })
 })
 
-it('refuses axios before 1.12, which would send the request without the client', async () => {
-  const { kube, requests } = await connected()
-  const error = await caught(attached(kube, {}, await load('axios-1.7')).post(PODS, POD))
-  expect(error.message).toContain('axios 1.12 or later')
-  expect(mayHaveBeenApplied(error)).toBe(false)
-  expect(requests).toEqual([])
+it("works with an older axios, and uses that copy's classes", async () => {
+  const { kube, requests, replies } = await connected()
+  const library = await load('axios-1.7')
+  replies.push(reply(409))
+  const error = await caught(attached(kube, {}, library).post(PODS, POD))
+  expect(error).toBeInstanceOf(library.AxiosError)
+  expect(error.response.status).toBe(409)
+  expect(requests).toMatchObject([{ body: JSON.stringify(POD), headers: { authorization: `Bearer ${TOKEN}` } }])
 })
+
+describe('an upload from a stream', () => {
+  it('is repeated after a 429', async () => {
+    const { kube, requests, replies } = await connected()
+    replies.push(throttled)
+    await attached(kube).post(PODS, Readable.from(['{', '}']))
+    expect(requests.map(({ body }) => body)).toEqual(['{}', '{}'])
+  })
+
+  it('is unsent if its source breaks, and is not retried like a broken connection', async () => {
+    const { kube, requests } = await connected()
+    const source = new Readable({ read() {} })
+    const call = attached(kube).put(`${PODS}/a`, source, { freshRead: { idempotent: true } })
+    await new Promise(setImmediate)
+    source.destroy(Object.assign(new Error('aborted'), { code: 'ECONNRESET' }))
+    expect(mayHaveBeenApplied(await caught(call))).toBe(false)
+    expect(kube.session.stats().retry).toBe(0)
+    expect(requests).toEqual([])
+  })
+})
+
+it('times only the silences of a download, and reports its rate', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  let sent = 0
+  const body = new ReadableStream({
+    async pull(output) {
+      await new Promise((resolve) => setTimeout(resolve, 500))
+      if (sent++ < 10) output.enqueue(new TextEncoder().encode('a'.repeat(100)))
+      else output.close()
+    },
+  })
+  const { kube } = stubClient(() => new Response(body, { headers: { 'content-length': '1000' } }))
+  const onDownloadProgress = vi.fn()
+  const call = attached(kube).get(`${PODS}/a/log`, { timeout: 1000, onDownloadProgress })
+  await vi.advanceTimersByTimeAsync(6000)
+  expect((await call).data).toHaveLength(1000)
+  expect(onDownloadProgress.mock.calls[3]![0]).toMatchObject({ loaded: 400, rate: 200, estimated: 3 })
+})
+
+it('closes a piped watch when the client closes, without an uncaught error', async () => {
+  const { kube, replies } = await connected()
+  replies.push((response) => response.writeHead(200).flushHeaders())
+  const { data } = await attached(kube).get(`${PODS}?watch=1`, { responseType: 'stream' })
+  data.pipe(new PassThrough())
+  const closed = new Promise((resolve) => data.on('close', resolve))
+  await kube.close()
+  await closed
+  expect(data.errored).toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
+})
+
+it.each(['json', 'stream'] as const)(
+  "leaves the caller's signal and token after a response as %s",
+  async (responseType) => {
+    const { kube } = await connected()
+    const { signal } = new AbortController()
+    const { token: cancelToken } = axios.CancelToken.source()
+    const { data } = await attached(kube).get(`${PODS}/a/log`, { responseType, signal, cancelToken })
+    if (responseType === 'stream') await text(data)
+    expect(getEventListeners(signal, 'abort')).toEqual([])
+    expect(Reflect.get(cancelToken, '_listeners')).toEqual([])
+  },
+)
+
+it.each(['https://kube.test:443', 'HTTPS://KUBE.test'])(
+  'serves a child whose baseURL is written %s',
+  async (baseURL) => {
+    const headers = { authorization: TOKEN }
+    const { kube, requests } = stubClient(() => Response.json(POD), { baseURL: 'https://kube.test:443', headers })
+    const child = attached(kube, { baseURL }).create()
+    await child.get(PODS)
+    expect(requests[0]!.headers.get('authorization')).toBe(TOKEN)
+    expect(() => attachFreshRead(child, new FreshReadSession())).toThrow("lose its parent's cluster")
+  },
+)
 
 describe('the deadline', () => {
   const finish = async ({ clock }: ReturnType<typeof stubClient>, call: Promise<unknown>) => {
@@ -154,7 +231,7 @@ describe('the deadline', () => {
         ({ code, status }) => ({ code, status }),
       )
       .then((result) => ({ ...result, ms: clock.now() - start }))
-    // axios's fetch adapter needs turns of the event loop to read a body.
+    // A web stream needs turns of the event loop to deliver its body.
     for (let second = 0; second < 400; second++) await clock.step(1000).then(() => new Promise(setImmediate))
     return ended
   }

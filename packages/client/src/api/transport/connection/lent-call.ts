@@ -1,0 +1,163 @@
+import type {
+  CallDescription,
+  ConnectionCall,
+  ConnectionRequest,
+  ConnectionResponse,
+} from '../../../adapters/connection.ts'
+import type { HttpTransport } from '../../../adapters/http-transport.ts'
+import { isNetworkFailure } from '../../../adapters/network-error.ts'
+import { withDeadline } from '../../../lib/deadline.ts'
+import { markLoginError } from '../../../lib/login-errors.ts'
+import { withoutBodyHeaders } from '../../../protocol/headers.ts'
+import type { ChunkReader, ChunkSource } from '../../../protocol/json-lines.ts'
+import { isWrite } from '../../../protocol/redirect.ts'
+import type { CacheBypass } from '../../../session/internal.ts'
+import { AttemptLogin } from '../attempt-login.ts'
+import type { KubeSender } from '../kube-request.ts'
+import { withDefaultTimeout } from '../options/default-timeout.ts'
+import { bindReader } from '../response/bound-body.ts'
+import { type Transport, transportOf } from '../transport.ts'
+import { toConnectionResponse } from './connection-response.ts'
+import { type RawRequest, sendRawRequest } from './raw-request.ts'
+import { checkedHeaders, targetBelow } from './targets.ts'
+
+/** A call that an HTTP library sends through a client. */
+export class LentCall implements ConnectionCall {
+  readonly url: string
+  readonly signal: AbortSignal
+  readonly release: () => void
+  readonly abort: (reason: unknown) => void
+  readonly #client: KubeSender
+  readonly #transport: Transport
+  readonly #request: ConnectionRequest
+  readonly #headers: Readonly<Record<string, string>>
+  /** The result of the client's `headers` function, until the first attempt has used it. */
+  #loadedHeaders: Record<string, string> | undefined
+  /** The credentials for the next request. */
+  #login: AttemptLogin | undefined
+  #hasRefreshed = false
+  #hasUnreadableBody = false
+
+  constructor(client: KubeSender, request: ConnectionRequest, onRelease: (() => void) | undefined) {
+    const { body, signal } = request
+    // The attempt reports an unreadable body, but the call may end before it.
+    if (body instanceof Promise) body.catch(() => (this.#hasUnreadableBody = true))
+    this.#client = client
+    this.#transport = transportOf(client)
+    this.#request = request
+    const { link, lifetime } = this.#transport
+    this.url = link.publicURL + targetBelow(link.publicURL, request.url)
+    this.#headers = checkedHeaders(request.headers)
+    const bound = lifetime.follow(signal ?? undefined, onRelease)
+    this.signal = bound.signal
+    this.release = bound.release
+    this.abort = bound.abort
+  }
+
+  loadHeaders(): Promise<void> | undefined {
+    const { headerSource } = this.#transport.link
+    if (headerSource.isStatic) return undefined
+    const loading = headerSource.load(this.signal, isWrite(this.#request.method))
+    return loading.then((headers) => void (this.#loadedHeaders = headers))
+  }
+
+  describe(): CallDescription {
+    const { link, http } = this.#transport
+    const { body, redirect, fetchOptions } = this.#request
+    const given = this.#headers
+    const own = this.#loadedHeaders ? this.#transport.asIdentity(this.#loadedHeaders) : this.#transport.headers
+    // Until a `headers` function has run, its user is unknown, and so is whether it supplies a token.
+    const knowsHeaders = link.headerSource.isStatic || !!this.#loadedHeaders
+    const needsLogin = http.login && knowsHeaders && !('authorization' in own)
+    return {
+      url: this.url,
+      headers: { get: (name) => own[name] ?? given[name] ?? http.defaultHeader?.(name) },
+      contentType: given['content-type'],
+      body,
+      loadBody: () => (body instanceof Promise ? body : undefined),
+      replayable: true,
+      identity: !body && [http.fetch, own, given, redirect, fetchOptions, link.maxResponseBytes],
+      hasFixedIdentity: true,
+      customTransport: !http.shareable || !knowsHeaders,
+      loginBeforeSend: needsLogin ? (signal) => this.#logIn(own, signal) : undefined,
+      // The source of an upload can be a download that has broken, which says nothing about this server.
+      isBroken: (error) => !this.#hasUnreadableBody && isNetworkFailure(error),
+    }
+  }
+
+  send(url: string, signal: AbortSignal = this.signal, bypass?: CacheBypass): Promise<ConnectionResponse> {
+    const { method, body, redirect, maxRedirects, fetchOptions } = this.#request
+    const loadedHeaders = this.#loadedHeaders
+    this.#loadedHeaders = undefined
+    return this.#send({
+      method,
+      target: this.#targetOf(url),
+      headers: this.#headers,
+      body,
+      signal,
+      redirect,
+      maxRedirects,
+      fetchOptions,
+      bypass,
+      loadedHeaders,
+      mayRefresh: !this.#hasRefreshed,
+    })
+  }
+
+  sendGet(url: string, signal: AbortSignal): Promise<ConnectionResponse> {
+    const { redirect, fetchOptions } = this.#request
+    const headers = withoutBodyHeaders(Object.entries(this.#headers))
+    const target = this.#targetOf(url)
+    const loadedHeaders = this.#loadedHeaders
+    return this.#send({
+      method: 'GET',
+      target,
+      headers,
+      signal,
+      redirect,
+      fetchOptions,
+      loadedHeaders,
+      mayRefresh: false,
+    })
+  }
+
+  readerOf(body: ChunkSource): ChunkReader {
+    const { signal, release, abort } = this
+    return bindReader(body.getReader(), { signal, release, abort, end: release })
+  }
+
+  #targetOf(url: string): string {
+    return url.slice(this.#transport.link.publicURL.length)
+  }
+
+  #logIn(headers: Record<string, string>, signal: AbortSignal | undefined): Promise<boolean> {
+    const { http, session } = this.#transport
+    const login = new AttemptLogin(http)
+    // axios's `timeout` does not run during a login, so that needs a limit of its own.
+    const limits = withDefaultTimeout(this.#client, { signal })
+    const run = (limited: AbortSignal | undefined): Promise<boolean> => login.run(headers, limited)
+    return withDeadline(session.options.clock, limits, run, () => 'the login').finally(() => (this.#login = login))
+  }
+
+  async #send(request: RawRequest & { readonly signal: AbortSignal }): Promise<ConnectionResponse> {
+    const transport = this.#transport
+    let isSent = false
+    const sendOnce: HttpTransport['send'] = async (url, each) => {
+      // Credentials serve one request, so that a resend after a 401 gets new ones.
+      const sender = this.#login && !('authorization' in each.headers) ? this.#login : transport.http
+      this.#login = undefined
+      isSent = true
+      const response = await sender.send(url, each)
+      isSent = response.status !== 401
+      this.#hasRefreshed ||= !isSent && !!request.mayRefresh
+      return response
+    }
+    try {
+      return toConnectionResponse(await sendRawRequest(transport, request, sendOnce), request)
+    } catch (error) {
+      // An abort's reason can also end other requests, which were sent.
+      if (!isSent && !request.signal.aborted) markLoginError(error)
+      throw error
+    }
+  }
+}
