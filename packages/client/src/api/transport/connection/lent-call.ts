@@ -130,9 +130,10 @@ export class LentCall implements ConnectionCall {
     return url.slice(this.#transport.link.publicURL.length)
   }
 
-  #logIn(headers: Record<string, string>, signal: AbortSignal | undefined): Promise<boolean> {
+  #logIn(headers: Record<string, string>, signal: AbortSignal | undefined): Promise<boolean> | undefined {
     const { http, session } = this.#transport
     const login = new AttemptLogin(http)
+    if (login.takeCurrent(headers)) return void (this.#login = login)
     // axios's `timeout` does not run during a login, so that needs a limit of its own.
     const limits = withDefaultTimeout(this.#client, { signal })
     const run = (limited: AbortSignal | undefined): Promise<boolean> => login.run(headers, limited)
