@@ -7,7 +7,7 @@ import { test as withFixture } from '@freshread/mock-server/vitest'
 import { create } from 'axios'
 import ky from 'ky'
 import { setupServer } from 'msw/node'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { attachFreshRead } from '../../src/axios.ts'
 import { KubeClient } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
@@ -71,5 +71,32 @@ describe.each(Object.entries(LIBRARIES))('%s reads its write from a lagging cach
 
   test('with the fixture', async ({ kube }) => {
     expect(await listAfterWrite(kube, connect())).toMatchObject(FRESH)
+  })
+})
+
+describe.each(Object.entries(LIBRARIES))('%s gets responses through connect() under fake timers', (_, senderOf) => {
+  async function create(kube: KubeClient) {
+    vi.useFakeTimers()
+    try {
+      for (const name of 'ab') await senderOf(kube)('POST', MAPS, { metadata: { name } })
+      return await senderOf(kube)('GET', MAPS)
+    } finally {
+      vi.useRealTimers()
+      await kube.close()
+    }
+  }
+  const BOTH = { items: [{ metadata: { name: 'a' } }, { metadata: { name: 'b' } }] }
+
+  test('with the fixture', async ({ kube: _server }) => {
+    expect(await create(connect())).toMatchObject(BOTH)
+  })
+
+  it('with MSW', async () => {
+    const server = createKubeServer()
+    const network = setupServer(...kubeHandlers(server))
+    network.listen()
+    onTestFinished(() => network.close())
+    onTestFinished(() => server.close())
+    expect(await create(connect({ server: 'https://cluster.test', token: 't' }))).toMatchObject(BOTH)
   })
 })

@@ -14,6 +14,8 @@ const CLIENTS: Client[] = [
   'axios with fetch',
   'axios with xhr',
   'KubeClient',
+  'kube.fetch',
+  'axios through a client',
   'KubeClient through axios with fetch',
   'KubeClient through axios with xhr',
 ]

@@ -14,6 +14,8 @@ const CLIENTS: Client[] = [
   'fetch',
   'axios with fetch',
   'KubeClient',
+  'kube.fetch',
+  'axios through a client',
   'KubeClient through axios with fetch',
   ...XHR_CLIENTS,
 ]

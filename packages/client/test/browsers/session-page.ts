@@ -3,7 +3,12 @@ import axios from 'axios'
 import { attachFreshRead } from '../../src/axios.ts'
 import { FreshReadSession, KubeClient, type KubeObject } from '../../src/index.ts'
 
-export type Client = 'fetch' | `${'axios' | 'KubeClient through axios'} with ${Adapter}` | 'KubeClient'
+export type Client =
+  | 'fetch'
+  | `${'axios' | 'KubeClient through axios'} with ${Adapter}`
+  | 'KubeClient'
+  | 'kube.fetch'
+  | 'axios through a client'
 type Adapter = 'xhr' | 'fetch'
 type Send = (method: string, path: string, body?: object) => Promise<unknown>
 
@@ -27,14 +32,16 @@ const listPath = `${PATH}?${query.has('plain') ? 'labelSelector=!hidden' : 'reso
 const keepalive = query.has('keepalive')
 const createAxios = (adapter: Adapter) => axios.create({ baseURL, adapter, fetchOptions: { keepalive } })
 
-const sendByFetch: Send = async (method, path, body) => {
-  const content = body && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }
-  return (await session.fetch(baseURL + path, { method, keepalive, ...content })).json()
-}
+const fetchSender =
+  (fetch: typeof session.fetch): Send =>
+  async (method, path, body) => {
+    const content = body && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }
+    return (await fetch(baseURL + path, { method, keepalive, ...content })).json()
+  }
 
-function axiosSender(adapter: Adapter): Send {
+function axiosSender(adapter: Adapter, target: FreshReadSession | KubeClient = session): Send {
   const http = createAxios(adapter)
-  attachFreshRead(http, session)
+  attachFreshRead(http, target)
   return async (method, url, data) => (await http.request<unknown>({ method, url, data })).data
 }
 
@@ -44,7 +51,9 @@ function kubeSender(adapter?: Adapter): Send {
 }
 
 const senders: Record<Client, Send> = {
-  fetch: sendByFetch,
+  fetch: fetchSender(session.fetch),
+  'kube.fetch': fetchSender(new KubeClient({ session, baseURL }).fetch),
+  'axios through a client': axiosSender('xhr', new KubeClient({ session, baseURL })),
   'axios with xhr': axiosSender('xhr'),
   'axios with fetch': axiosSender('fetch'),
   KubeClient: kubeSender(),

@@ -7,6 +7,7 @@ import { unescape } from 'node:querystring'
 import type { Duplex } from 'node:stream'
 import tls, { type ConnectionOptions } from 'node:tls'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
+import { isFakeTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { startReplyTimer } from '../../lib/reply-timer.ts'
@@ -14,6 +15,7 @@ import { onAbort } from '../../lib/signal.ts'
 import { raceAddresses } from './address-race.ts'
 import { addressOf } from './address.ts'
 import { networkClock } from './event-loop.ts'
+import { isIntercepted } from './interception.ts'
 import { isSocks, proxyHeaders } from './proxy.ts'
 import { systemCas } from './system-cas.ts'
 import { startTls } from './tcp-reset.ts'
@@ -108,7 +110,11 @@ async function connectTls(
   // Deno ignores an invalid key, and would connect anonymously.
   const { key, passphrase } = settings
   if (key?.length && !Array.isArray(key)) createPrivateKey({ key, passphrase })
-  const socket = startTls(tunnel ?? (await connectTcp(url, signal, options)), settings)
+  // MSW starts a handshake over an open socket from `setImmediate`, which a test's fake timers would never run.
+  const isAtOnce = !tunnel && isIntercepted() && isFakeTimer(globalThis.setImmediate ?? setTimeout)
+  const socket = isAtOnce
+    ? tls.connect(settings)
+    : startTls(tunnel ?? (await connectTcp(url, signal, options)), settings)
   return establish(socket, once(socket, 'secureConnect'), 'the TLS handshake', HANDSHAKE_TIMEOUT_MS, signal)
 }
 

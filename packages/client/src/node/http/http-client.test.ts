@@ -50,6 +50,20 @@ function reply(stream: ServerHttp2Stream, body: string) {
   stream.resume().end(body)
 }
 
+it('keeps its connection through thousands of responses that are aborted at their headers [slow]', async () => {
+  const { send, sessions } = await start((stream) => reply(stream, 'a'.repeat(100_000)))
+  for (let count = 0; count < 3000; count++) {
+    const controller = new AbortController()
+    await send({ method: 'GET', signal: controller.signal })
+    controller.abort()
+  }
+  expect(sessions).toHaveLength(1)
+})
+
+it('counts too many invalid frames as a broken connection', () => {
+  expect(isNetworkFailure(Object.assign(new Error(), { code: 'ERR_HTTP2_TOO_MANY_INVALID_FRAMES' }))).toBe(true)
+})
+
 it('resends exactly the writes that a GOAWAY declares unprocessed', async () => {
   const writers = [0, 1, 2, 3, 4, 5]
   const codes = fc.constantFrom(

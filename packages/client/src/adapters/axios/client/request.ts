@@ -32,7 +32,8 @@ export function toConnectionRequest(config: Config, bare: BareInstance, clientUR
   // Ignore a signal without `addEventListener`. axios accepts an object that only has `aborted`.
   const signal = config.signal?.addEventListener && (config.signal as AbortSignal)
   const headers = headersOf(config, url)
-  // XHR ignores the body of a read.
+  // XHR ignores the body of a read, and sends no type without a body.
+  if (config.data === undefined && isBrowser()) delete headers['content-type']
   const hasBody = !!config.data && !(/^(GET|HEAD)$/.test(method) && isBrowser())
   const upload = hasBody ? uploadOf(config, bare, signal) : undefined
   // Only the form knows its boundary, and in Node a Blob's own type replaces any other.

@@ -10,6 +10,7 @@ const app: ContainerFunction = ({ serve, listen }) => {
     const { pathname, search } = new URL(request.url)
     if (pathname === '/headers') return Response.json(Object.fromEntries(request.headers))
     if (pathname === '/old') return Response.redirect(new URL('/new?a=1', request.url))
+    if (pathname === '/up') return new Response(null, { status: 302, headers: { location: '../../b' } })
     if (pathname === '/throw') throw new Error('broken handler')
     return new Response(`${request.method} ${pathname}${search} ${await request.text()}`)
   })
@@ -74,6 +75,12 @@ describe('proxy', () => {
     const { served } = await startPod(app, PORTS)
     expect(await (await fetch(`${served.url}${POD}/proxy?b=2`)).text()).toBe('GET /?b=2 ')
     expect(await (await fetch(`${served.url}${POD}/proxy/old`)).text()).toBe('GET /new?a=1 ')
+  })
+
+  it('passes a relative redirect on', async () => {
+    const { served } = await startPod(app, PORTS)
+    const { headers } = await fetch(`${served.url}${POD}/proxy/up`, { redirect: 'manual' })
+    expect(headers.get('location')).toBe('../../b')
   })
 
   it('sends HTTP to a raw TCP port, and returns an error status for a closed, invalid or failing port', async () => {

@@ -7,6 +7,7 @@ import { createRequest, responseHasBody } from './http-codec.ts'
 import { connectToNode, joinHostPort, noRouteTo } from './node-connection.ts'
 import { fetchFromPort } from './pod-port.ts'
 import { ProducedBody } from './produced-body.ts'
+import { type ProxyAddress, rewriteLocation } from './proxy-location.ts'
 
 const HOP_BY_HOP = /^(:.*|connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade)$/
 /**
@@ -51,7 +52,11 @@ export async function proxyRequest(
     const url = new URL(`http://${address}${path}${search}`)
     const response = await fetchFromPort(listener, forwardedRequest(request, url, signal), signal)
     const { status, body } = response
-    const headers = responseHeaders(response.headers, url, prefix)
+    const headers = responseHeaders(response.headers, {
+      prefix,
+      podHost: url.host,
+      serverHost: request.headers['host'],
+    })
     if (body !== null && responseHasBody(request.method, status)) {
       return { status, headers, body: new ProducedBody(({ write }) => copy(body, write, signal), over) }
     }
@@ -73,12 +78,11 @@ function forwardedRequest(request: KubeRequest, url: URL, signal: AbortSignal): 
   return createRequest(url.href, { method: request.method, headers, body, signal })
 }
 
-function responseHeaders(received: Headers, url: URL, prefix: string): KubeResponse['headers'] {
+function responseHeaders(received: Headers, proxy: ProxyAddress): KubeResponse['headers'] {
   // Drop hop-by-hop headers. Also drop Content-Length, because the body is streamed to the client with new framing.
   const kept = [...received].filter(([name]) => !HOP_BY_HOP.test(name) && name !== 'content-length')
   const headers: Record<string, string | string[]> = Object.fromEntries(kept)
   if (received.has('set-cookie')) headers['set-cookie'] = received.getSetCookie()
-  const location = received.has('location') ? URL.parse(received.get('location')!, url) : null
-  if (location?.host === url.host) headers['location'] = prefix + location.pathname + location.search + location.hash
+  if (received.has('location')) headers['location'] = rewriteLocation(received.get('location')!, proxy)
   return headers
 }

@@ -1,7 +1,8 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { clearInterval, setInterval } from 'node:timers'
 
-const REQUEST_CHANNELS = ['undici:request:create', 'http.client.request.created']
+/** `connect()` opens its socket before it creates a request. */
+const REQUEST_CHANNELS = ['undici:request:create', 'http.client.request.created', 'net.client.socket']
 
 /**
  * A function that may be faked. @sinonjs/fake-timers, which Jest and vitest use, adds `clock` to each function it
