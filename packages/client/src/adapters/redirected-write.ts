@@ -5,7 +5,7 @@ import { isBrowser } from '../lib/platform.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import { type ByteStream, discard } from '../protocol/json-lines.ts'
 import { MAX_REDIRECTS, isWrite, redirectTarget, turnsIntoGet } from '../protocol/redirect.ts'
-import { baseUrl } from '../protocol/request-path.ts'
+import { baseUrl, parseRequest } from '../protocol/request-path.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 
 interface Outgoing {
@@ -69,18 +69,26 @@ export function followedRedirectOf(response: Incoming): string | undefined {
 /** Describes a response that is a redirect. Errors must not quote its body, which often repeats the target's query. */
 export function explainRedirect(response: Incoming, method: string, url: string): string | undefined {
   const target = redirectTarget(response, response.url || url)
-  return target && describeRedirect(target.href, turnsIntoGet(response.status, method) ? method : undefined)
+  if (!target) return undefined
+  if (parseRequest(method, url)?.subresource === 'proxy')
+    return `a redirect to ${safeTarget(target.href)}, which was not followed because it leaves the proxy; if you trust it, request it yourself`
+  return describeRedirect(target.href, turnsIntoGet(response.status, method) ? method : undefined)
 }
 
 /**
- * Describes a redirect that has failed a request. The target's query is omitted, as a sign-in URL may contain a secret.
+ * Describes a redirect that has failed a request.
  *
  * @param lostMethod the method of a write that the redirect turns into a GET
  */
 function describeRedirect(target: string | undefined, lostMethod?: string): string {
-  const place = target ? ` to ${withoutUserInfo(target).replace(/[?#].*/s, '')}` : ''
+  const place = target ? ` to ${safeTarget(target)}` : ''
   const effect = lostMethod ? `, which turns a ${lostMethod} into a GET` : ''
   return `a redirect${place}${effect}; use the API server's final URL, or sign in to the gateway`
+}
+
+/** Omits the query, as a sign-in URL may contain a secret. */
+function safeTarget(url: string): string {
+  return withoutUserInfo(url).replace(/[?#].*/s, '')
 }
 
 export function lostWriteError(method: string, target: string | undefined): TypeError {

@@ -51,7 +51,8 @@ function reply(stream: ServerHttp2Stream, body: string) {
 }
 
 it('keeps its connection through thousands of responses that are aborted at their headers [slow]', async () => {
-  const { send, sessions } = await start((stream) => reply(stream, 'a'.repeat(100_000)))
+  // Node's server ends each of these responses with an empty frame.
+  const { send, sessions } = await start((stream) => reply(stream, ''))
   for (let count = 0; count < 3000; count++) {
     const controller = new AbortController()
     await send({ method: 'GET', signal: controller.signal })

@@ -34,8 +34,8 @@ const CONNECTION_WINDOW_BYTES = 2 ** 30
 const MAX_SESSION_MEMORY_MB = 4096
 
 /**
- * Frames that were in flight when we reset their stream count as invalid, so many aborts would end the connection. A
- * client accepts this option too, although Node's types have it only for servers.
+ * An empty frame that was in flight when we reset its stream counts as invalid, so many aborts would end the connection.
+ * A client accepts this option too, although Node's types have it only for servers.
  */
 const ANY_INVALID_FRAMES = { maxSessionInvalidFrames: 2 ** 32 - 1 }
 

@@ -99,6 +99,13 @@ describe.each(Object.entries(TRANSPORTS))("a proxied application's redirect, ove
     expect(requests[2]!.headers).not.toHaveProperty('content-type')
   })
 
+  it('explains why it is not followed, without its query', async () => {
+    const { kube } = await start(302, '../../../secrets?key=hunter')
+    await expect(kube.request({ method: 'GET', path: `${PROXY}/a` })).rejects.toThrow(
+      `${NAMESPACE}/secrets, which was not followed because it leaves the proxy`,
+    )
+  })
+
   it('does not repeat a POST whose result page is throttled', async () => {
     const { kube, requests, replies } = await start(303, 'result')
     replies.push(throttled)
