@@ -9,6 +9,10 @@ type Bytes = Uint8Array<ArrayBuffer>
 /** Only an attempt awaits the promise, so that a write joins its object's queue in the order of the calls. */
 export type BufferedBody = string | Bytes | Promise<Bytes>
 
+export function isPending(body: BufferedBody | undefined): body is Promise<Bytes> {
+  return typeof body === 'object' && 'then' in body
+}
+
 export interface Upload {
   readonly body: BufferedBody
   /** The media type that the source declares, as a Blob or a form does. */

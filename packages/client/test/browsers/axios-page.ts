@@ -10,8 +10,8 @@ const send: Send = async (isAttached, { baseURL = location.origin, ...config }) 
   if (isAttached) attachFreshRead(http, new KubeClient({ baseURL, waitForServerMs: 0 }))
   try {
     const { status, data } = await http.request<unknown>({ ...config, freshRead: { maxWaitMs: 0 } })
-    const isBinary = data instanceof Blob || data instanceof ArrayBuffer
-    const content = isBinary ? await new Response(data).text() : data
+    const isBinary = /Blob|ArrayBuffer/.test(String(data))
+    const content = isBinary ? await new Response(data as BodyInit).text() : data
     return { status, dataClass: Object(data).constructor.name, content, type: Object(data).type }
   } catch (error) {
     const { name, code, message, status } = error as AxiosError

@@ -28,10 +28,9 @@ const redirect = (status: number, location: string) => reply(status, '', { locat
 async function contentOf(data: unknown): Promise<Observation> {
   if (data instanceof Readable) return { dataClass: 'Readable', data: await text(data) }
   const dataClass = Object(data).constructor.name
-  if (data instanceof Blob) return { dataClass, data: await data.text(), dataType: data.type }
-  if (data instanceof ReadableStream) return { dataClass, data: await text(data) }
-  const isBytes = data instanceof ArrayBuffer || ArrayBuffer.isView(data)
-  return { dataClass, data: isBytes ? new TextDecoder().decode(data as ArrayBuffer) : data }
+  if (/^(Blob|ReadableStream|ArrayBuffer|Buffer)$/.test(dataClass))
+    return { dataClass, data: await new Response(data as BodyInit).text(), dataType: Object(data).type }
+  return { dataClass, data }
 }
 
 async function responseOf({ status, statusText, headers, data, config }: AxiosResponse): Promise<Observation> {

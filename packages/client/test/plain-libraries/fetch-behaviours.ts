@@ -180,7 +180,7 @@ export const FETCH: Behaviours = {
   'an upload of a stream that fails': async ({ fetch, url }) =>
     outcomeOf(fetch(url + OBJECT, put(new ReadableStream({ pull: (body) => body.error(new Error('disk')) })))),
   'a GET with a body': async ({ fetch, url }) => ({
-    class: (await outcomeOf(fetch(url + OBJECT, { body: 'a' }))).class,
+    class: (await outcomeOf(fetch(url + OBJECT, { ...put('a'), method: 'GET' }))).class,
   }),
   'a Request that has been used': async ({ fetch, url }) => {
     const used = new Request(url + OBJECT, put('a'))

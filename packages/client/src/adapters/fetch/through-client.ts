@@ -6,7 +6,7 @@ import type { ChunkSource } from '../../protocol/json-lines.ts'
 import type { Connection, ConnectionCall, ConnectionResponse } from '../connection.ts'
 import { pickFetchOptions } from '../http-transport.ts'
 import { isNetworkFailure } from '../network-error.ts'
-import { type BufferedBody, bufferBody } from '../request-body.ts'
+import { type BufferedBody, bufferBody, isPending } from '../request-body.ts'
 import { NO_LISTENER, mapErrors, observeReader } from '../streams.ts'
 import type { FetchRoute } from './fetch.ts'
 import type { FetchRequest } from './request.ts'
@@ -43,7 +43,7 @@ export function openCall(connection: Connection, request: FetchRequest): Connect
 }
 
 function withFetchErrors(body: BufferedBody): BufferedBody {
-  return body instanceof Promise ? body.catch((error: unknown) => Promise.reject(fetchFailed(error))) : body
+  return isPending(body) ? body.catch((error: unknown) => Promise.reject(fetchFailed(error))) : body
 }
 
 /** @param maxBytes limits the bodies that the session buffers */

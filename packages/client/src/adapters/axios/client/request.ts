@@ -2,7 +2,7 @@ import { isBrowser, isBytes } from '../../../lib/platform.ts'
 import { resolveUrl } from '../../../protocol/request-path.ts'
 import type { ConnectionRequest } from '../../connection.ts'
 import { pickFetchOptions } from '../../http-transport.ts'
-import { type BufferedBody, type Upload, bufferBody } from '../../request-body.ts'
+import { type BufferedBody, type Upload, bufferBody, isPending } from '../../request-body.ts'
 import { isStream } from '../../streams.ts'
 import { type BareInstance, type Config, urlOf } from '../attempt.ts'
 import { errorClassesOf } from '../errors.ts'
@@ -106,7 +106,7 @@ function measured(body: BufferedBody, config: Config, bare: BareInstance): Buffe
       ? content
       : badRequest('Request body larger than maxBodyLength limit', config, bare)
   }
-  if (!(body instanceof Promise)) return check(body)
+  if (!isPending(body)) return check(body)
   return body.then(check, async (error: unknown) => {
     throw await toUploadError(error, config, bare)
   })

@@ -77,7 +77,8 @@ function decodedPath(url: string): string {
   return `${url.split(/[?#]/, 1)[0]!.replaceAll(/%[\da-f]{2}/gi, decode)}/`
 }
 
-function asGet({ body: _, ...request }: TransportRequest): TransportRequest {
+function asGet(write: TransportRequest): TransportRequest {
+  const { body: _, ...request } = write
   return { ...request, method: 'GET', headers: withoutBodyHeaders(Object.entries(request.headers)) }
 }
 

@@ -6,6 +6,7 @@ import type {
 } from '../../../adapters/connection.ts'
 import type { HttpTransport } from '../../../adapters/http-transport.ts'
 import { isNetworkFailure } from '../../../adapters/network-error.ts'
+import { isPending } from '../../../adapters/request-body.ts'
 import { withDeadline } from '../../../lib/deadline.ts'
 import { markLoginError } from '../../../lib/login-errors.ts'
 import { withoutBodyHeaders } from '../../../protocol/headers.ts'
@@ -41,7 +42,7 @@ export class LentCall implements ConnectionCall {
   constructor(client: KubeSender, request: ConnectionRequest, onRelease: (() => void) | undefined) {
     const { body, signal } = request
     // The attempt reports an unreadable body, but the call may end before it.
-    if (body instanceof Promise) body.catch(() => (this.#hasUnreadableBody = true))
+    if (isPending(body)) body.catch(() => (this.#hasUnreadableBody = true))
     this.#client = client
     this.#transport = transportOf(client)
     this.#request = request
@@ -74,7 +75,7 @@ export class LentCall implements ConnectionCall {
       headers: { get: (name) => own[name] ?? given[name] ?? http.defaultHeader?.(name) },
       contentType: given['content-type'],
       body,
-      loadBody: () => (body instanceof Promise ? body : undefined),
+      loadBody: () => (isPending(body) ? body : undefined),
       replayable: true,
       identity: !body && [http.fetch, own, given, redirect, fetchOptions, link.maxResponseBytes],
       hasFixedIdentity: true,

@@ -1,6 +1,6 @@
 // Sends a request that a caller has written itself, in the terms of HTTP.
 import type { FetchOptions, HttpTransport, TransportResponse } from '../../../adapters/http-transport.ts'
-import type { BufferedBody } from '../../../adapters/request-body.ts'
+import { type BufferedBody, isPending } from '../../../adapters/request-body.ts'
 import { withoutBodyTimeout } from '../../../adapters/undici/internals.ts'
 import { abortable } from '../../../lib/deadline.ts'
 import { type ByteStream, discard } from '../../../protocol/json-lines.ts'
@@ -44,7 +44,7 @@ export async function sendRawRequest(
 ): Promise<TransportResponse> {
   const { method, target, signal, bypass, loadedHeaders, mayRefresh } = request
   const url = transport.link.baseURL + checkedPath(target)
-  const body = request.body instanceof Promise ? await abortable(request.body, signal) : request.body
+  const body = isPending(request.body) ? await abortable(request.body, signal) : request.body
   let refusal: { readonly error: KubeError; readonly response: TransportResponse } | undefined
   const sendWith = async (own: Record<string, string>): Promise<TransportResponse> => {
     if (refusal) discard(refusal.response.body as ByteStream)
