@@ -19,6 +19,6 @@ it('ErrorCode lists exactly the codes that the source sets', () => {
     .flatMap((file) => [...read(file).matchAll(SETS_CODE)])
     .flatMap(([, argument, value]) => codesIn(argument ?? value!))
     // These are axios's, and appear only on its own errors.
-    .filter((code) => code !== 'ERR_BAD_RESPONSE' && code !== 'ECONNABORTED')
+    .filter((code) => !['ERR_BAD_REQUEST', 'ERR_BAD_RESPONSE', 'ECONNABORTED'].includes(code))
   expect(new Set(codesIn(read(LIST)))).toEqual(new Set(used))
 })

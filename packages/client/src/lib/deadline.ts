@@ -1,4 +1,4 @@
-import { type Clock, monotonicNow, startTimer } from './clock.ts'
+import { type Clock, monotonicNow, startTimer, startWatchdog } from './clock.ts'
 import { sharedState } from './shared-state.ts'
 import { onAbort, checkedSignal } from './signal.ts'
 import { checkOption, duration } from './validate.ts'
@@ -82,6 +82,82 @@ export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: num
   if (!hasHiddenDeadline(parent)) ownSignal(signal)
 }
 
+/** A timer that is later than this shows that the process was suspended. */
+const MAX_TIMER_DELAY_MS = 1000
+
+/** The deadline of one call. */
+export interface CallDeadline {
+  readonly timeoutMs: number
+  /**
+   * - `call`: whatever the call is doing. Its signal shows the deadline to every request that receives it.
+   * - `attempts`: only an attempt in flight. Its timer keeps no process alive.
+   * - `nothing`: the length only limits the call's waits.
+   */
+  readonly interrupts: 'call' | 'attempts' | 'nothing'
+  readonly clock: Clock
+}
+
+interface Expiry {
+  createError(): Error
+  /** Must abort the call's signal. */
+  interrupt(error: Error): void
+}
+
+/** Owns the timer of a deadline, for clients and adapters alike. */
+export class DeadlineEnforcer {
+  readonly deadline: CallDeadline
+  /** It is set once the deadline has passed. */
+  error: Error | undefined
+  readonly #signal: AbortSignal
+  readonly #expiry: Expiry
+  #cancelTimer: (() => void) | undefined
+
+  /** @param signal is the call's, and aborts whenever `parent` does */
+  constructor(deadline: CallDeadline, signal: AbortSignal, parent: AbortSignal | undefined, expiry: Expiry) {
+    this.deadline = deadline
+    this.#signal = signal
+    this.#expiry = expiry
+    if (deadline.interrupts === 'call') {
+      this.#cancelTimer = startTimer(deadline.clock, this.expire, deadline.timeoutMs)
+      recordDeadline(signal, deadline.clock, deadline.timeoutMs, parent)
+    } else {
+      inheritDeadline(signal, parent)
+    }
+  }
+
+  /** Ends the call now. */
+  readonly expire = (): void => this.#expiry.interrupt((this.error ??= this.#expiry.createError()))
+
+  /** Grants the call its whole time again, because it has made progress. */
+  restart(): void {
+    this.#cancelTimer?.()
+    // A custom fetch may ignore the abort, and keep delivering data.
+    if (!this.#signal.aborted) this.#cancelTimer = startTimer(this.deadline.clock, this.expire, this.deadline.timeoutMs)
+  }
+
+  /** Gives an attempt `ms`, and `graceMs` more if the process was suspended meanwhile. */
+  startAttempt(ms: number, graceMs: number): void {
+    const { interrupts, clock } = this.deadline
+    if (interrupts !== 'attempts') return
+    const latest = clock.now() + ms + MAX_TIMER_DELAY_MS
+    const onTimer = (): void => {
+      if (clock.now() <= latest) return this.expire()
+      // A process that wakes up fires its timers before it reads its sockets, where the response may be waiting.
+      this.#cancelTimer = startWatchdog(clock, this.expire, graceMs)
+    }
+    this.#cancelTimer = startWatchdog(clock, onTimer, ms)
+  }
+
+  endAttempt(): void {
+    if (this.deadline.interrupts === 'attempts') this.#cancelTimer?.()
+  }
+
+  /** The attempt of a shared read can outlast its caller, and keeps its timer. */
+  endCall(): void {
+    if (this.deadline.interrupts === 'call') this.#cancelTimer?.()
+  }
+}
+
 /**
  * Runs `call` with a signal that aborts on timeout, or when the caller's signal aborts. Leaves no timer or listener
  * behind.
@@ -99,21 +175,17 @@ export async function withDeadline<T>(
   // Accept a negative timeout, which results when a caller computes it from a deadline that has passed.
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)
   const { signal: limited, abort, release } = linkedSignal ?? anySignal([signal])
-  const onTimeout = (): void => abort(withLastFailure(timeoutError(timeoutMs, waitingFor?.()), lastFailure?.()))
-  let cancelTimer = startTimer(clock, onTimeout, timeoutMs)
-  const restart = (): void => {
-    cancelTimer()
-    // Do not restart the timer after an abort. A custom fetch may ignore the abort and keep delivering data.
-    if (!limited.aborted) cancelTimer = startTimer(clock, onTimeout, timeoutMs)
-  }
+  const enforcer = new DeadlineEnforcer({ timeoutMs, interrupts: 'call', clock }, limited, signal, {
+    createError: () => withLastFailure(timeoutError(timeoutMs, waitingFor?.()), lastFailure?.()),
+    interrupt: abort,
+  })
   try {
-    recordDeadline(limited, clock, timeoutMs, signal)
-    return await call(limited, countsSilence ? restart : undefined)
+    return await call(limited, countsSilence ? () => enforcer.restart() : undefined)
   } catch (error) {
     if (isParallel && signal) abort(undefined)
     throw error
   } finally {
-    cancelTimer()
+    enforcer.endCall()
     if (!isStream) release()
   }
 }

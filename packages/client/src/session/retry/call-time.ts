@@ -14,7 +14,7 @@ import {
   serverWaitMs,
 } from '../../failures/time-options.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
-import { deadlineOf } from '../../lib/deadline.ts'
+import { type CallDeadline, deadlineOf } from '../../lib/deadline.ts'
 import { type Instant, instantNow } from '../../lib/instant.ts'
 
 /** A shorter deadline is used in full, because its caller prefers another attempt to an early error. */
@@ -37,8 +37,8 @@ export interface TimeLimits {
 interface Extras {
   /** How long an operation keeps retrying. It can only raise the limits in the options. */
   readonly forMs?: number | undefined
-  /** The default deadline ends the call's attempts. The signal does not show that deadline. */
-  readonly hasDefaultTimeout?: boolean | undefined
+  /** Default: the options' `timeoutMs` or its default, which only limits waits. */
+  readonly deadline?: Pick<CallDeadline, 'timeoutMs' | 'interrupts'> | undefined
 }
 
 /** Tracks the elapsed time and the time limits of one call. */
@@ -59,14 +59,15 @@ export class CallTime {
   }
 
   get limits(): TimeLimits {
-    const { forMs = 0, hasDefaultTimeout } = this.#extras
+    const { forMs = 0, deadline } = this.#extras
     const signalMs = this.#signalMs
     const maxWaitMs = Math.min(this.#options.maxWaitMs ?? Infinity, this.lastAttemptMs)
     const serverMs = this.serverWaitMs
     const outageStartMs = (this.#outageSince ?? this.start.monotonic) - this.start.monotonic
     const outageEndMs = serverMs && Math.max(serverMs, Math.min(outageStartMs + serverMs, maxWaitMs))
     return {
-      timeoutMs: hasDefaultTimeout ? this.#deadlineMs : signalMs,
+      // Only this kind of deadline is hidden from the signal.
+      timeoutMs: deadline?.interrupts === 'attempts' ? this.#deadlineMs : signalMs,
       maxWaitMs: Math.max(maxWaitMs, forMs),
       failureMs: Math.max(Math.min(outageStartMs + patienceMs(this.#options), maxWaitMs), forMs),
       // If the timeout is no longer than the wait for the server, keep waiting until it aborts the call.
@@ -85,7 +86,8 @@ export class CallTime {
   get #deadlineMs(): number {
     // A signal whose time has passed has outlived its timer, as that of a finished reconcile has.
     const signalMs = this.#signalMs > 0 ? this.#signalMs : Infinity
-    return Math.min(this.#options.timeoutMs ?? defaultTimeoutMs(this.#options), signalMs)
+    const { timeoutMs = defaultTimeoutMs(this.#options) } = this.#extras.deadline ?? this.#options
+    return Math.min(timeoutMs, signalMs)
   }
 
   /** Whether the `waitForServerMs` option is set. `limits` does not show that, because `forMs` raises it. */

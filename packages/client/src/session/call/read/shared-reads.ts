@@ -50,7 +50,8 @@ export class SharedReads {
       const result = await call.runAttempts()
       leader.hasResult = true
       // An attempt that follows only the flight's signal may still be hanging.
-      if (call.timeout?.isDefault && call.timeout.error) flight.abort(call.timeout.error)
+      const timedOut = attemptTimeoutOf(call)
+      if (timedOut) flight.abort(timedOut)
       // Once the body is buffered, one caller's abort cannot break it for the others.
       if (leader.hasFollowers && result.reply && !isEndless(result)) await call.exchange.read(result.reply)
       return result
@@ -89,7 +90,7 @@ export class SharedReads {
     const retryAfterMs = shared?.outcome.retryAfterMs ?? shared?.classification.hiddenRetryAfterMs ?? 0
     const hasTime = time.elapsedMs + retryAfterMs < time.limits.maxWaitMs
     // Without this, each follower of a silent request would get another attempt beyond its deadline.
-    if (!hasTime && leader.timeout?.isDefault && leader.timeout.error) call.timeout?.expire()
+    if (!hasTime && attemptTimeoutOf(leader)) call.timeout?.enforcer.expire()
     call.signal?.throwIfAborted()
     if (leader.signal?.aborted && !(leader.sharedSignal && shared?.reply)) return this.share(call)
     if (hasMoreTime && hasTime && leader.log.giveUpReason) {
@@ -99,6 +100,11 @@ export class SharedReads {
     const result = await flight.result
     return isEndless(result) ? call.runAttempts() : copyFor(call, result)
   }
+}
+
+/** The error with which the deadline has ended a read's attempt, for all of its callers. */
+function attemptTimeoutOf({ deadline, timeout }: Read<AdapterResponse>): Error | undefined {
+  return deadline.interrupts === 'attempts' ? timeout!.enforcer.error : undefined
 }
 
 function identityOf({ exchange, request }: Read<AdapterResponse>): string {
@@ -121,7 +127,7 @@ function canJoin(leader: Read<AdapterResponse>, call: Read<AdapterResponse>): bo
   const isDelayed = leader.log.tries.length > 0 || (!!leader.earlierFailure && !call.earlierFailure)
   if (!leader.inFlight && isDelayed && mayTimeOut(call)) return false
   // A follower that starts over has no timer while it follows, so it must not depend on a call with a later deadline.
-  if (call.timeout?.isDefault && leader.pin.hasMoreTimeThan(call.pin)) return false
+  if (call.deadline.interrupts === 'attempts' && leader.pin.hasMoreTimeThan(call.pin)) return false
   const { resourceVersion: offered, source } = leader.inFlight?.plan ?? leader.plan()
   if (source === 'pin' && !leader.pin.isInTimeFor(call.pin)) return false
   // Join a consistent read only before it is sent. After that, its response may miss a more recent write.

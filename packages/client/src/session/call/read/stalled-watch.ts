@@ -32,6 +32,6 @@ export async function checkCacheForWatch(watch: Read<AdapterResponse>, version: 
   if (outcome.kind === 'ok') pin.health.recordServed(version)
   if (outcome.kind !== 'behind') return
   pin.health.recordMiss(version, time.now)
-  pin.dropReason = 'stalled-watch'
+  pin.drop('stalled-watch')
   watch.log.bypassed('stalled-watch')
 }
