@@ -5,6 +5,7 @@ import { BRIEF_MS } from './program.ts'
 
 const DEADLINE_MS = 120_000
 const MARGIN_MS = 5000
+const RETRY_BUDGET = 100
 
 /** @param noiseMs how early a timer may seem to fire, in real time */
 export function violationsOf(history: History, noiseMs = 0): string[] {
@@ -23,8 +24,15 @@ function lateEnd({ atMs, endedMs }: Call): string | undefined {
 function needlessFailure(call: Call, own: readonly Attempt[], history: History): string | undefined {
   if (!call.failure || history.program.faults.some(({ untilMs }) => untilMs > BRIEF_MS)) return undefined
   const last = own.findLast(({ method }) => method !== 'GET')
-  if (last?.fault === 'lost' || last?.fault === 'gateway' || dependsOnHungAttempt(call, history)) return undefined
+  const isInDoubt = last?.fault === 'lost' || last?.fault === 'gateway' || last?.fault === 'dead-sockets'
+  if (isInDoubt || dependsOnHungAttempt(call, history) || hasUsedUpBudget(call, history)) return undefined
   return `failed needlessly after ${call.endedMs - call.atMs} ms: ${call.failure.message}`
+}
+
+/** Each retry after a 429 without Retry-After costs a token, and the manual promises no more than the budget. */
+function hasUsedUpBudget({ failure, endedMs }: Call, { attempts }: History): boolean {
+  const limited = attempts.filter(({ fault, sentMs }) => fault === 'rate-limit' && sentMs < endedMs)
+  return failure?.message === 'status 429' && limited.length > RETRY_BUDGET
 }
 
 /** Whether the call's own attempt has hung, or one that it has shared or queued behind. A probe is no excuse. */

@@ -30,6 +30,9 @@ export class Network {
   readonly attempts: Attempt[] = []
   /** Holds the index of the running call. A header would keep reads from sharing a request. */
   readonly caller: AsyncLocalStorage<number> = new AsyncLocalStorage()
+  /** The part of an HTTP agent that a session uses. A request takes one of these dead sockets while any is left. */
+  readonly agent: { readonly freeSockets: Record<string, { destroy(): void }[]> }
+  readonly #deadSockets: { destroy(): void }[] = []
   readonly #clock: Clock
   readonly #startedAt: number
   readonly #faults: Program['faults']
@@ -42,6 +45,9 @@ export class Network {
     this.#faults = faults
     this.#server = server
     this.#random = random
+    this.agent = { freeSockets: { 'kube.test:80:': this.#deadSockets } }
+    const count = faults.find((fault) => fault.kind === 'dead-sockets')?.count ?? 0
+    while (this.#deadSockets.length < count) this.#deadSockets.push({ destroy: () => void this.#deadSockets.pop() })
   }
 
   get elapsedMs(): number {
@@ -66,14 +72,19 @@ export class Network {
     const hits = this.#faults.filter(
       ({ fromMs, untilMs, share }) => fromMs <= attempt.sentMs && attempt.sentMs < untilMs && this.#random() < share,
     )
-    const fault = hits.find(({ kind }) => kind !== 'stall' && kind !== 'slow')
+    const fault = hits.find(({ kind }) =>
+      kind === 'dead-sockets' ? this.#deadSockets.pop() : kind !== 'stall' && kind !== 'slow',
+    )
     attempt.fault = fault?.kind
     await delay(this.#clock, hits.find((each) => each.kind === 'slow')?.ms ?? LATENCY_MS)
     switch (fault?.kind) {
       case 'hang':
+      case 'dead-sockets':
         return new Promise(() => {})
       case 'refused':
         throw new TypeError('fetch failed', { cause: refusedConnection() })
+      case 'rate-limit':
+        return new Response('rate limited', { status: 429 })
       case 'gateway':
         return new Response('no healthy upstream', { status: fault.status })
       case 'throttling': {

@@ -12,6 +12,7 @@ import { type Attempt, Network } from './network.ts'
 import { NAMES, type PlannedCall, type Program } from './program.ts'
 
 const BASE_URL = 'http://kube.test'
+const AXIOS_TIMEOUT_MS = 10_000
 /** How long the run waits for a call. It is long enough to see a write that is sent after its call has ended. */
 const CALL_LIMIT_MS = 200_000
 
@@ -52,10 +53,13 @@ export async function playOnMock(client: ClientName, program: Program, options?:
 
 export async function play(
   client: ClientName,
-  program: Program,
+  given: Program,
   cluster: Cluster,
   options?: SessionOptions,
 ): Promise<History> {
+  const program = { ...given, faults: given.faults.filter(({ kind }) => kind !== 'dead-sockets' || client === 'axios') }
+  // Only axios's timeout rescues a request from a dead socket.
+  const limits = program.faults.some(({ kind }) => kind === 'dead-sockets') && { timeoutMs: AXIOS_TIMEOUT_MS }
   const { clock, handle, namespace } = cluster
   const collection = `/api/v1/namespaces/${namespace}/configmaps`
   for (const name of NAMES) {
@@ -64,8 +68,8 @@ export async function play(
   }
   const random = randomFrom(program.seed)
   const network = new Network(clock, program, handle, random)
-  const session = new FreshReadSession({ clock, random, share: true, warn() {}, ...options })
-  const send = SENDERS[client]({ baseURL: BASE_URL, clock, fetch: network.fetch, session })
+  const session = new FreshReadSession({ clock, random, share: true, servers: [BASE_URL], warn() {}, ...options })
+  const send = SENDERS[client]({ baseURL: BASE_URL, clock, fetch: network.fetch, httpAgent: network.agent, session })
   const timers = program.faults
     .filter(({ kind }) => kind === 'stall')
     .flatMap(({ fromMs, untilMs }) => [
@@ -73,7 +77,7 @@ export async function play(
       startTimer(clock, () => cluster.control('thaw'), untilMs),
     ])
   const calls = program.calls.map((planned, index): Call => {
-    return { ...planned, index, request: requestOf(planned, index, collection), endedMs: Infinity }
+    return { ...planned, index, request: { ...requestOf(planned, index, collection), ...limits }, endedMs: Infinity }
   })
 
   const run = async (call: Call): Promise<void> => {
@@ -104,6 +108,7 @@ export async function play(
 function requestOf({ verb, name }: PlannedCall, index: number, collection: string): HttpRequest {
   const data = { call: String(index) }
   if (verb === 'create') return { method: 'POST', path: collection, body: { metadata: { name: `new-${index}` }, data } }
+  if (verb === 'discovery') return { method: 'GET', path: '/apis/apps/v1' }
   const object = `${collection}/${name}`
   if (verb === 'update') return { method: 'PUT', path: object, body: { metadata: { name }, data } }
   const path = verb.endsWith('get') ? object : collection

@@ -13,7 +13,11 @@ export type FaultKind =
   | { readonly kind: 'stall' }
   /** With `doubling`, Retry-After starts at one second and doubles up to 32, as on a real server. */
   | { readonly kind: 'throttling'; readonly retryAfter: number | 'doubling' }
+  /** A gateway's rate limit responds with 429, without Retry-After. */
+  | { readonly kind: 'rate-limit' }
   | { readonly kind: 'refused' }
+  /** Each idle socket of axios's agent has died, and swallows the request that takes it. Other clients have no pool. */
+  | { readonly kind: 'dead-sockets'; readonly count: number }
   /** A gateway responds without forwarding the request. */
   | { readonly kind: 'gateway'; readonly status: 502 | 503 }
   /** The connection breaks after the server has handled the request. */
@@ -30,7 +34,7 @@ export type Fault = FaultKind & {
 }
 
 export interface PlannedCall {
-  readonly verb: 'create' | 'update' | 'get' | 'cached get' | 'list' | 'cached list'
+  readonly verb: 'create' | 'update' | 'get' | 'cached get' | 'list' | 'cached list' | 'discovery'
   readonly name: string
   readonly atMs: number
 }
@@ -47,6 +51,8 @@ const shares = (...values: number[]): fc.Arbitrary<number> => fc.constantFrom(..
 const KINDS: Readonly<Record<Fault['kind'], fc.Arbitrary<object>>> = {
   stall: fc.record({ share: shares(1) }),
   throttling: fc.record({ share: shares(0.3, 0.6, 1), retryAfter: fc.constantFrom(1, 2, 8, 'doubling') }),
+  'rate-limit': fc.record({ share: shares(0.1, 0.3) }),
+  'dead-sockets': fc.record({ share: shares(1), count: fc.constantFrom(1, 4) }),
   refused: fc.record({ share: shares(0.5, 1, 1) }),
   gateway: fc.record({ share: shares(0.3, 1), status: fc.constantFrom(502, 503) }),
   lost: fc.record({ share: shares(0.1, 0.3) }),
@@ -65,6 +71,7 @@ const CALL = fc.record({
     'list',
     'cached list',
     'cached list',
+    'discovery',
   ),
   name: fc.constantFrom(...NAMES),
   // Whole seconds let identical reads share a request.

@@ -47,4 +47,25 @@ export const SCENARIOS = {
     ],
     times(23, (index) => ({ verb: 'get', name: 'a', atMs: 100 + index * 300 })),
   ),
+  'discovery under throttling and refused connections': programWith(
+    [
+      { kind: 'throttling', retryAfter: 1, ...ALWAYS, untilMs: 3000 },
+      { kind: 'refused', ...ALWAYS, fromMs: 3000, untilMs: 20_000 },
+    ],
+    times(10, (index) => ({ verb: 'discovery', name: 'a', atMs: index * 1000 })),
+  ),
+  "saves under a gateway's rate limit, during a stall": programWith(
+    [
+      { kind: 'rate-limit', ...ALWAYS, untilMs: 10_000 },
+      { kind: 'stall', ...ALWAYS, untilMs: 20_000 },
+    ],
+    [...saves(100), { verb: 'cached list', name: 'a', atMs: 16_000 }],
+  ),
+  'reads on dead sockets, and then throttling': programWith(
+    [
+      { kind: 'dead-sockets', count: 4, ...ALWAYS, untilMs: 50_000 },
+      { kind: 'throttling', retryAfter: 2, ...ALWAYS, untilMs: 15_000 },
+    ],
+    times(2, (index) => ({ verb: index ? 'list' : 'get', name: 'a', atMs: index * 1000 })),
+  ),
 } satisfies Record<string, Program>

@@ -33,6 +33,8 @@ export interface Endpoint {
 export interface Wiring extends Endpoint {
   /** The session to attach. It is optional for every client except `KubeClient`. */
   readonly session?: FreshReadSession | undefined
+  /** axios's agent. With `fetch`, only the session looks at it. */
+  readonly httpAgent?: object
   /** Sent with every request. */
   readonly headers?: Readonly<Record<string, string>>
 }
@@ -62,8 +64,8 @@ export const SENDERS: Readonly<Record<ClientName, (wiring: Wiring) => Send>> = {
 }
 
 /** Creates an axios instance without attaching the session. */
-export function axiosOf({ baseURL, fetch, clock, headers = {} }: Wiring): AxiosInstance {
-  return create({ baseURL, headers, proxy: false, adapter: fetch ? axiosAdapter(fetch, clock) : 'http' })
+export function axiosOf({ baseURL, fetch, clock, headers = {}, httpAgent }: Wiring): AxiosInstance {
+  return create({ baseURL, headers, httpAgent, proxy: false, adapter: fetch ? axiosAdapter(fetch, clock) : 'http' })
 }
 
 export function httpLibraryOf({ fetch, session }: Wiring): HttpLibrary {

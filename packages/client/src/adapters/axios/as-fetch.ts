@@ -10,6 +10,7 @@ import { isUnstoredSubresource, parseRequest } from '../../protocol/request-path
 import { cutOffError } from './cut-off.ts'
 import { type Guard, lengthGuard, methodGuard } from './guards.ts'
 import { skippingHttpCache } from './http-cache.ts'
+import { type Agents, closeIdleSockets } from './stalled-replica.ts'
 import type { ResponseHead } from '../fetch/response.ts'
 import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from '../http-transport.ts'
 import { isNetworkFailure, ownIfFromNetwork } from '../network-error.ts'
@@ -93,6 +94,7 @@ export function axiosTransport(
       : sendOnce(url, request, request.redirect === 'manual')
   return rawTransport(send, {
     defaultHeader: (name) => defaultHeader(instance, name),
+    onSilence: (url) => closeIdleSockets(url, instance.defaults as Agents),
     hasTimeout: () => !!(instance.defaults as Defaults).timeout,
   })
 }

@@ -80,9 +80,14 @@ export function trackPreparation<T>(prepare: () => T | Promise<T>): Promise<T> {
   return tracking.storage ? trackOutgoing(UNSENT, async () => prepare()) : Promise.resolve(prepare())
 }
 
+/** The requests that outer adapters have in flight, outermost first. */
+export function outerRequests(): readonly Outgoing[] {
+  return tracking.storage?.getStore() ?? []
+}
+
 /** Whether the caller is a transport or a `headers` function that another request is waiting for. */
 export function isForAnotherRequest(): boolean {
-  return !!tracking.storage?.getStore()?.length
+  return outerRequests().length > 0
 }
 
 /**
@@ -98,7 +103,7 @@ export function roleOf(
   parse: (message: Message) => RequestInfo | undefined,
 ): 'handle' | 'forward' | 'observe' {
   let role: 'handle' | 'observe' = 'handle'
-  for (const outgoing of tracking.storage?.getStore() ?? []) {
+  for (const outgoing of outerRequests()) {
     const hasOtherBody = typeof body === 'string' && typeof outgoing.body === 'string' && body !== outgoing.body
     const outer = !hasOtherBody && outgoing.method.toUpperCase() === method.toUpperCase() && parse(outgoing)
     if (!outer || targetOf(outer) !== targetOf(request)) continue

@@ -40,6 +40,13 @@ it.each<[string, AttemptResponse, Situation, Decision]>([
     { retriesOnlyAfter429: true, hasThrottled: true },
     { step: paced(1000) },
   ],
+  ["a transport's timeout is final", noResponse(new Error('timeout')), {}, { step: SURFACE }],
+  [
+    'the first silence is retried for a token',
+    noResponse(new Error('timeout')),
+    { isFirstSilence: true },
+    { step: { ...BACKOFF, ms: 250 }, withoutToken: { action: 'give-up', reason: 'retry-budget' } },
+  ],
   ['a 403 is final', forbidden, {}, { step: SURFACE }],
   [
     "a starting server's 403 is an outage",

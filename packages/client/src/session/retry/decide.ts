@@ -47,6 +47,8 @@ export interface FailedRequest extends RequestState, OperationRules {
   readonly isOverdue?: boolean | undefined
   /** The session's own version or header may have caused the failure, and the next attempt omits it. */
   readonly isOwnFault?: boolean | undefined
+  /** This is the first attempt of a read to reach its transport's timeout, so its connection may be dead. */
+  readonly isFirstSilence?: boolean | undefined
   readonly pin?: PinAtRisk | undefined
 }
 
@@ -75,7 +77,9 @@ export function decide(failed: AttemptResponse, given: FailedRequest, server: Se
   if (given.retriesOnlyAfter429 && !server.hasThrottled) return { step: { action: 'surface' } }
 
   // A starting server's 403 counts as an outage.
-  const request: RequestState = server.isStarting ? { ...given, refusal: 'starting' } : given
+  let request: RequestState = server.isStarting ? { ...given, refusal: 'starting' } : given
+  // A first silence counts like a 500, and so costs a token.
+  if (given.isFirstSilence) request = { ...request, isWidelyTransient: true }
   const step = nextDelay(ruleFor(failed, request), request, timing)
   const { pin } = given
   if (pin && !(step.action === 'wait' && pin.survives(step.ms)))

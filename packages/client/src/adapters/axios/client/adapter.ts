@@ -8,6 +8,7 @@ import { inheritHistory, rememberDoubt } from '../../../failures/write-outcome.t
 import { isWebStream } from '../../../lib/platform.ts'
 import { fieldsOf } from '../../../lib/thrown.ts'
 import { isStreamUrl } from '../../../protocol/request-path.ts'
+import type { RequestOptions } from '../../../session/internal.ts'
 import type { AxiosRoute, ClientAdapter, Connection, ConnectionCall } from '../../connection.ts'
 import type { BareInstance, Config } from '../attempt.ts'
 import { toAxiosError } from '../errors.ts'
@@ -28,9 +29,10 @@ export const clientAdapter: ClientAdapter = async (connection, config, bare, run
   }
   if (!call.signal.aborted) cancelToken?.subscribe(call.abort)
   config.signal = call.signal
+  const requestOptions = config.freshRead || {}
   addDefaults(config, call.url, connection)
   try {
-    const result = await run(routeOf(call, config, bare))
+    const result = await run(routeOf(call, config, bare, requestOptions))
     const { response } = result
     if (isWebStream(response.data)) response.data = toCallerStream(response, call, config, bare)
     else call.release()
@@ -52,10 +54,11 @@ function addDefaults(config: Config, url: string, connection: Connection): void 
   if (Object.keys(options).length > 0) config.freshRead = options
 }
 
-function routeOf(call: ConnectionCall, config: Config, bare: BareInstance): AxiosRoute {
+function routeOf(call: ConnectionCall, config: Config, bare: BareInstance, requestOptions: RequestOptions): AxiosRoute {
   const description = call.describe()
   return {
     ...description,
+    requestOptions,
     identity: description.identity && [bare, description.identity],
     send: (url, signal = call.signal, bypass) =>
       sendAttempt(config, bare, url, signal, (limited) => call.send(url, limited, bypass)),

@@ -45,7 +45,11 @@ export function createFetch(client: KubeSender): Fetch {
       const loading = call.loadHeaders()
       if (loading) await loading
       // The call's signal carries the deadline, so the session needs no timer.
-      const route = { ...routeOf(call, link.maxResponseBytes), options: { ...options, timeoutMs: Infinity } }
+      const route = {
+        ...routeOf(call, link.maxResponseBytes),
+        options: { ...options, timeoutMs: Infinity },
+        requestOptions: init?.freshRead || {},
+      }
       return await session.request(exchangeOf(request, init, route))
     }
     try {

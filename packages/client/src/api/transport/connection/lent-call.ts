@@ -72,6 +72,8 @@ export class LentCall implements ConnectionCall {
     const needsLogin = http.login && knowsHeaders && !('authorization' in own)
     return {
       url: this.url,
+      caller: 'raw',
+      onSilence: http.onSilence,
       headers: { get: (name) => own[name] ?? given[name] ?? http.defaultHeader?.(name) },
       contentType: given['content-type'],
       body,

@@ -47,6 +47,15 @@ it("orders the original client's writes with those of a derived session", async 
   expect(order()).toEqual(['old', 'new'])
 })
 
+it("a client's first derived session waits for a retry that began before it existed", async () => {
+  const { clock, kube, podsOf, sessionOf, save, order } = start()
+  void save(podsOf(kube), 'old')
+  await clock.step(200)
+  void save(podsOf(kube.with({ session: sessionOf() })), 'new')
+  await clock.step(10_000)
+  expect(order()).toEqual(['old', 'new'])
+})
+
 it.each([
   ['another user', 'bob', 'a'],
   ['another object', 'ada', 'b'],
