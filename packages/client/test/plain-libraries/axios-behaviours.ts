@@ -176,6 +176,7 @@ export const AXIOS: Behaviours = {
     }),
   ),
   'a byte order mark': request({}, reply(200, `\uFEFF${JSON.stringify(POD)}`)),
+  'a list that ends halfway': request({ url: PODS }, reply(200, '{"kind"')),
   'invalid JSON': request({}, reply(200, 'nothing', { 'content-type': 'text/plain' })),
   'invalid JSON that must parse': request(
     { responseType: 'json', transitional: { silentJSONParsing: false } },

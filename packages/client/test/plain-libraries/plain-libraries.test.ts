@@ -26,6 +26,12 @@ const DIFFERENCES: readonly Difference[] = [
     ours: () => ({ result: 'Pod' }),
   },
   {
+    rule: 'If such a body or a list ends halfway through its JSON, that counts as a broken connection.',
+    behaviours: /^axios: a list that ends halfway/,
+    routes: /./,
+    ours: () => expect.objectContaining({ class: 'AxiosError', code: 'ECONNRESET' }),
+  },
+  {
     rule: 'A request with credentials or a transport of its own is a `TypeError` that names the replacement.',
     behaviours: /credentials of its own/,
     routes: CLIENTS,

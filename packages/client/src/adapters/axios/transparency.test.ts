@@ -71,7 +71,7 @@ const configs: [string, AxiosRequestConfig, ...Reply[]][] = [
   ['transformRequest', { method: 'put', data: 'a', transformRequest: (data) => `<${data}>` }],
   ['transformResponse', { transformResponse: (data) => `<${data}>` }],
   ['parseReviver', { parseReviver: (key, value) => (key === 'name' ? `${value}!` : value) }],
-  ['transitional', { responseType: 'json', transitional: { silentJSONParsing: false } }, reply(200, '{')],
+  ['transitional', { responseType: 'json', transitional: { silentJSONParsing: false } }, reply(200, '{a}')],
   ...(['arraybuffer', 'blob', 'stream', 'text'] as const).map((responseType): [string, AxiosRequestConfig] => [
     `responseType ${responseType}`,
     { responseType },

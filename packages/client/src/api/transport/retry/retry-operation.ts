@@ -1,6 +1,12 @@
 import { delay } from '../../../lib/clock.ts'
 import type { RequestOptions } from '../../../session/index.ts'
-import { type Attempts, type Result, overrideSettings, retryAttempts } from '../../../session/internal.ts'
+import {
+  type Attempts,
+  type Result,
+  RetriedRequest,
+  overrideSettings,
+  retryAttempts,
+} from '../../../session/internal.ts'
 import { failedAttempt } from './failed-attempt.ts'
 import type { CallOptions, KubeSender } from '../kube-request.ts'
 import { bindToClient, transportOf } from '../transport.ts'
@@ -41,17 +47,21 @@ export async function retryOperation<T>(
 ): Promise<T> {
   const sender = senderOf(client, options)
   const { clock } = sender.settings
-  const attempt = (single: RequestOptions): Promise<Returned<T>> =>
-    call({ ...single, signal }).then(
+  const retried = new RetriedRequest(sender.settings)
+  const attempt = async (): Promise<Returned<T>> => {
+    const result = await call({ ...retried.options, signal }).then(
       (value) => ({ ...classified({ status: 200 }, 0), value }),
       (error: unknown) => failedAttempt(error, clock.now(), retriesAnyServerError && !signal?.aborted),
     )
+    return { ...result, outcome: retried.outcomeOf(result.outcome) }
+  }
   // `close()` also ends a delay between attempts.
   const bound = bindToClient(client, signal)
   const { outcome, value, error } = await retryAttempts<Returned<T>>({
     ...sender,
     ...operation,
     signal: bound.signal,
+    retried,
     attempt,
   }).finally(bound.release)
   if (outcome.kind === 'ok') return value as T
