@@ -89,6 +89,15 @@ describe.each(Object.entries({ ...THROUGH_CLIENT, 'kube.request': typed }))('dis
     expect(setup.times.map((at) => at - setup.times[0]!)).toEqual([0, 2000, 4000, 6000])
   })
 
+  it.each([
+    ['ends halfway', () => new Response('{"kind', { headers: { 'content-type': 'application/json' } })],
+    ['breaks', () => new Response(new ReadableStream({ pull: () => void refused() }))],
+  ])('reads a body again if it %s', async (_name, failure) => {
+    const setup = start(failure, 1)
+    expect(await setup.finish(get(setup, '/apis'))).toBe(200)
+    expect(setup.times).toHaveLength(2)
+  })
+
   it('fails fast with waitForServerMs: 0', async () => {
     const setup = start(refused, Infinity)
     expect(await setup.finish(get(setup, '/api', { waitForServerMs: 0 }))).toBe(0)

@@ -90,7 +90,7 @@ function cancellers() {
   return { controller, source, config: { signal: controller.signal, cancelToken: source.token } }
 }
 
-type Ending = (parts: Cancellers & { scene: Scene; data: Readable; finish(): void }) => void
+type Ending = (parts: Cancellers & { scene: Scene; data: Readable; request: Readable; finish(): void }) => void
 
 const ENDINGS: Record<string, Ending> = {
   'the server ends it': ({ finish }) => finish(),
@@ -98,6 +98,7 @@ const ENDINGS: Record<string, Ending> = {
   'its signal aborts': ({ controller }) => controller.abort(),
   'its signal aborts with a reason': ({ controller }) => controller.abort(new Error('enough')),
   'its cancelToken cancels': ({ source }) => source.cancel('enough'),
+  'the program destroys its request': ({ request: made }) => made.destroy(),
   'the program destroys it': ({ data }) => data.destroy(),
   'the program destroys it with an error': ({ data }) => data.destroy(new Error('enough')),
 }
@@ -135,9 +136,11 @@ const streamEndings = [WATCH, `${OBJECT}/log?follow=true`].flatMap((url) =>
       async (scene) => {
         const cancel = cancellers()
         const held = scene.hold(EVENT, url === WATCH ? JSON_TYPE : { 'content-type': 'text/plain' })
-        const { data } = await scene.http.get(url, { responseType: 'stream', ...cancel.config })
+        const { data, request: made } = await scene.http.get(url, { responseType: 'stream', ...cancel.config })
         const response = await held
-        const result = await consume(data, () => end({ ...cancel, scene, data, finish: () => response.end() }))
+        const result = await consume(data, () =>
+          end({ ...cancel, scene, data, request: made, finish: () => response.end() }),
+        )
         return { ...result, isClosed: await closed(response) }
       },
     ]),
@@ -215,6 +218,7 @@ export const AXIOS: Behaviours = {
   'an upload of a Blob without a type': upload(() => new Blob(['é'])),
   'an upload of URLSearchParams': upload(() => new URLSearchParams({ a: 'é' })),
   'an upload of a FormData': upload(form),
+  'an upload of postForm': ({ http, received }) => http.postForm(PODS, { a: 'é' }).then(() => sent(received[0]!)),
   'an upload of a stream of bytes': upload(() => Readable.from([Buffer.from('a'), Buffer.from('é')])),
   'an upload of a stream of strings': upload(() => Readable.from(['a', 'é'])),
   'an upload of a stream that fails': upload(

@@ -26,7 +26,7 @@ const DIFFERENCES: readonly Difference[] = [
     ours: () => ({ result: 'Pod' }),
   },
   {
-    rule: 'If such a body or a list ends halfway through its JSON, that counts as a broken connection.',
+    rule: 'If such a body or a list visibly ends halfway through its JSON, that counts as a broken connection.',
     behaviours: /^axios: a list that ends halfway/,
     routes: /./,
     ours: () => expect.objectContaining({ class: 'AxiosError', code: 'ECONNRESET' }),

@@ -19,6 +19,10 @@ export function openCall(connection: Connection, request: FetchRequest): Connect
   const { url, init, signal, original } = request
   if (init.dispatcher ?? init.agent)
     throw new TypeError('KubeClient: a request cannot choose its dispatcher; pass "ca", "cert" and "key" to connect()')
+  if (init.integrity || original?.integrity)
+    throw new TypeError(
+      'KubeClient: fetch cannot check "integrity"; remove it, and compare the hash of the body yourself',
+    )
   const method = request.method.toUpperCase()
   const headers: Record<string, string> = { accept: '*/*' }
   for (const [name, value] of request.headers) headers[name] = value

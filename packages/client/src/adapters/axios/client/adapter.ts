@@ -29,6 +29,8 @@ export const clientAdapter: ClientAdapter = async (connection, config, bare, run
   }
   if (!call.signal.aborted) cancelToken?.subscribe(call.abort)
   config.signal = call.signal
+  // The first attempt awaits the result, so that axios's `timeout` covers it, and writes keep their order.
+  void call.loadHeaders()
   const requestOptions = config.freshRead || {}
   addDefaults(config, call.url, connection)
   try {

@@ -15,6 +15,7 @@ import { isForNode } from './options.ts'
 import { progressReporter } from './progress.ts'
 
 const EMPTY: ChunkSource = { getReader: () => ({ read: async () => ({ done: true }), cancel: async () => {} }) }
+const CLOSED_REQUEST = { code: 'ECONNRESET' }
 const NO_HEADERS: ReadonlyMap<string, string> = /* @__PURE__ */ new Map()
 
 /** A stream stays a `ChunkSource`, until {@link toCallerStream} converts that of the final attempt. */
@@ -100,6 +101,9 @@ export function toCallerStream(
   })
   const { status: statusCode, statusText: statusMessage, headers } = response
   const message = Object.assign(stream, { statusCode, statusMessage, headers: { ...headers }, complete: false })
+  // A program can also end a stream through its request.
+  const end = (): void => void fail(CLOSED_REQUEST)
+  Object.assign(response.request as object, { destroy: end, abort: end })
   // axios listens for this stream's errors, so a program needs no listener of its own, and `pipe` adds none.
   message.on('error', () => {})
   onAbort(call.signal, () => void fail(call.signal.reason))

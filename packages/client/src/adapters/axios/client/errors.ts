@@ -44,9 +44,11 @@ export async function toAttemptError(error: unknown, attempt: FailedAttempt): Pr
   } else {
     // Node's fetch only says "fetch failed", and keeps the socket's error as the cause.
     const root = (messageOf(error) === 'fetch failed' && causeOf(error)) || error
-    const code = fieldsOf(root).code as string | undefined
-    translated = new AxiosError(messageOf(root), isBroken ? socketCodeOf(code) : code, config, request)
-    translated.name = code === 'ERR_FR_TOO_MANY_REDIRECTS' ? `Error [${code}]` : 'Error'
+    const { code, name } = fieldsOf(root) as Partial<NodeJS.ErrnoException>
+    translated = new AxiosError(messageOf(root), isBroken ? socketCodeOf(code) : code, config, request, response)
+    // Node's own errors have this name, whereas an error of a `headers` function keeps its own.
+    translated.name = code && (isBroken || name === 'TypeError') ? 'Error' : (name ?? 'Error')
+    if (code === 'ERR_FR_TOO_MANY_REDIRECTS') translated.name = `Error [${code}]`
   }
   if (isLoginError(error)) markLoginError(translated)
   return withCause(translated, error)

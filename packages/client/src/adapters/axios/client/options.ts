@@ -23,7 +23,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 /** @throws TypeError if the config sets an option that would be ignored in silence */
 export function refuseOwnTransport(config: Config): void {
-  const { adapter, env, fetchOptions, decompress, responseEncoding, data } = config
+  const { adapter, env, fetchOptions, decompress, responseEncoding } = config
   for (const name in REMEDIES) if (Reflect.get(config, name)) refuse(name, REMEDIES[name]!)
   // Such an adapter would send the request without the client's identity.
   if (listOf(adapter).some((each) => typeof each === 'function')) refuse('adapter', OWN_TRANSPORT)
@@ -31,8 +31,6 @@ export function refuseOwnTransport(config: Config): void {
   if (fetchOptions && 'dispatcher' in fetchOptions) refuse('fetchOptions.dispatcher', TLS)
   if (decompress === false) refuse('decompress: false', 'connect() always decompresses')
   if (responseEncoding && !/^utf-?8$/i.test(responseEncoding)) refuse('responseEncoding', "decode an 'arraybuffer'")
-  if (typeof data === 'object' && 'getBoundary' in Object(data))
-    refuse('data', 'instead of postForm() or the form-data package, pass a global FormData')
 }
 
 function refuse(name: string, remedy: string): never {

@@ -1,9 +1,10 @@
-import { isBrowser, isBytes } from '../../../lib/platform.ts'
+import type { PassThrough } from 'node:stream'
+import { isBrowser, isBytes, nodeModule } from '../../../lib/platform.ts'
 import { resolveUrl } from '../../../protocol/request-path.ts'
 import type { ConnectionRequest } from '../../connection.ts'
 import { pickFetchOptions } from '../../http-transport.ts'
 import { type BufferedBody, type Upload, bufferBody, isPending } from '../../request-body.ts'
-import { isStream } from '../../streams.ts'
+import { isNodeStream, isStream } from '../../streams.ts'
 import { type BareInstance, type Config, urlOf } from '../attempt.ts'
 import { errorClassesOf } from '../errors.ts'
 import { toUploadError } from './errors.ts'
@@ -80,6 +81,10 @@ function xsrfToken(config: Config, url: string): string | undefined {
 
 function uploadOf(config: Config, bare: BareInstance, signal: AbortSignal | undefined): Upload {
   const data: unknown = config.data
+  if (isPackageForm(data)) {
+    const body = measured(bufferBody(streamOf(data), signal).body, config, bare)
+    return { body, type: data.getHeaders()['content-type'] ?? null }
+  }
   const isBody =
     typeof data === 'string' || isBytes(data) || isStream(data) || BODY_CLASS.test(Object.prototype.toString.call(data))
   if (!isBody) {
@@ -88,6 +93,19 @@ function uploadOf(config: Config, bare: BareInstance, signal: AbortSignal | unde
   }
   const upload = bufferBody(data, signal)
   return { ...upload, body: measured(upload.body, config, bare) }
+}
+
+/** A form of the form-data package, which `postForm` creates in Node. */
+type PackageForm = NodeJS.ReadableStream & { getHeaders(): Record<string, string> }
+
+function isPackageForm(data: unknown): data is PackageForm {
+  return isNodeStream(data) && 'getBoundary' in data
+}
+
+/** Such a form can only be piped. */
+function streamOf(form: PackageForm): PassThrough {
+  const stream = new (nodeModule<{ PassThrough: typeof PassThrough }>('node:stream')!.PassThrough)()
+  return form.on('error', (error: Error) => stream.destroy(error)).pipe(stream)
 }
 
 async function badRequest(message: string, config: Config, bare: BareInstance): Promise<never> {

@@ -280,6 +280,11 @@ describe('kube.fetch', () => {
     await expect(kube.fetch(PODS)).rejects.toThrow('maxResponseBytes')
   })
 
+  it('refuses integrity, which it would not check', async () => {
+    const { kube } = stubClient(() => new Response())
+    await expect(kube.fetch(PODS, { integrity: 'sha256-a' })).rejects.toThrow('integrity')
+  })
+
   it('names an option that it does not know', async () => {
     const { kube } = stubClient(() => new Response())
     await expect(kube.fetch(PODS, { freshRead: { timeout: 1 } as never })).rejects.toThrow('timeoutMs')

@@ -14,6 +14,9 @@ import { withCallerStack } from '../../../lib/caller-stack.ts'
 import { abortable, withDeadline } from '../../../lib/deadline.ts'
 import type { RequestOptions } from '../../../session/index.ts'
 import { checkRequestOptions } from '../../../session/internal.ts'
+import { createResponse } from '../../../adapters/fetch/response.ts'
+import { jsonOf, textOfBytes } from '../../../lib/platform.ts'
+import { type KubeError, errorFromBody } from '../../kube-error.ts'
 import type { KubeSender } from '../kube-request.ts'
 import { withDefaultTimeout } from '../options/default-timeout.ts'
 import { transportOf } from '../transport.ts'
@@ -49,6 +52,7 @@ export function createFetch(client: KubeSender): Fetch {
         ...routeOf(call, link.maxResponseBytes),
         options: { ...options, timeoutMs: Infinity },
         requestOptions: init?.freshRead || {},
+        errors: { errorOf: (result: ClientResult) => errorOf(result, call, request) },
       }
       return await session.request(exchangeOf(request, init, route))
     }
@@ -70,4 +74,25 @@ export function createFetch(client: KubeSender): Fetch {
   }
   connections.set(fetch, connection)
   return fetch
+}
+
+/** A timeout has the last failed response as its cause. */
+function errorOf(
+  { response, bytes }: ClientResult,
+  { url }: ConnectionCall,
+  request: FetchRequest,
+): KubeError | undefined {
+  if (!bytes) return undefined
+  const { body } = request.init
+  const failed = {
+    method: request.method.toUpperCase(),
+    url: url.split('?', 1)[0]!,
+    ...(typeof body === 'string' && { body }),
+  }
+  return errorFromBody(
+    createResponse(bytes, response.head),
+    failed,
+    textOfBytes(bytes),
+    jsonOf(bytes) as object | undefined,
+  )
 }

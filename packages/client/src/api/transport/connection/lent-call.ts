@@ -7,12 +7,12 @@ import type {
 import type { HttpTransport } from '../../../adapters/http-transport.ts'
 import { isNetworkFailure } from '../../../adapters/network-error.ts'
 import { isPending } from '../../../adapters/request-body.ts'
-import { withDeadline } from '../../../lib/deadline.ts'
+import { abortable, withDeadline } from '../../../lib/deadline.ts'
 import { markLoginError } from '../../../lib/login-errors.ts'
 import { withoutBodyHeaders } from '../../../protocol/headers.ts'
 import type { ChunkReader, ChunkSource } from '../../../protocol/json-lines.ts'
 import { isWrite } from '../../../protocol/redirect.ts'
-import type { CacheBypass } from '../../../session/internal.ts'
+import { type CacheBypass, expectNestedRequests } from '../../../session/internal.ts'
 import { AttemptLogin } from '../attempt-login.ts'
 import type { KubeSender } from '../kube-request.ts'
 import { withDefaultTimeout } from '../options/default-timeout.ts'
@@ -32,11 +32,14 @@ export class LentCall implements ConnectionCall {
   readonly #transport: Transport
   readonly #request: ConnectionRequest
   readonly #headers: Readonly<Record<string, string>>
-  /** The result of the client's `headers` function, until the first attempt has used it. */
+  /** The result of the client's `headers` function. All attempts use it, because it may select the cluster. */
   #loadedHeaders: Record<string, string> | undefined
+  #loading: Promise<Record<string, string>> | undefined
   /** The credentials for the next request. */
   #login: AttemptLogin | undefined
   #hasRefreshed = false
+  /** The attempt has sent nothing that the server could apply. */
+  #isUnsent = false
   #hasUnreadableBody = false
 
   constructor(client: KubeSender, request: ConnectionRequest, onRelease: (() => void) | undefined) {
@@ -55,11 +58,17 @@ export class LentCall implements ConnectionCall {
     this.abort = bound.abort
   }
 
-  loadHeaders(): Promise<void> | undefined {
+  loadHeaders(): Promise<unknown> | undefined {
     const { headerSource } = this.#transport.link
-    if (headerSource.isStatic) return undefined
-    const loading = headerSource.load(this.signal, isWrite(this.#request.method))
-    return loading.then((headers) => void (this.#loadedHeaders = headers))
+    if (headerSource.isStatic || this.#loadedHeaders) return undefined
+    if (!this.#loading) {
+      // The function may send a write, which must not wait for the place that this call holds.
+      expectNestedRequests()
+      this.#loading = headerSource.load(this.signal, isWrite(this.#request.method))
+      // An attempt reports a failure.
+      this.#loading.then((headers) => (this.#loadedHeaders = headers)).catch(() => {})
+    }
+    return this.#loading
   }
 
   describe(): CallDescription {
@@ -83,6 +92,7 @@ export class LentCall implements ConnectionCall {
       hasFixedIdentity: true,
       customTransport: !http.shareable || !knowsHeaders,
       loginBeforeSend: needsLogin ? (signal) => this.#logIn(own, signal) : undefined,
+      isUnsent: () => this.#isUnsent,
       // The source of an upload can be a download that has broken, which says nothing about this server.
       isBroken: (error) => !this.#hasUnreadableBody && isNetworkFailure(error),
     }
@@ -90,8 +100,6 @@ export class LentCall implements ConnectionCall {
 
   send(url: string, signal: AbortSignal = this.signal, bypass?: CacheBypass): Promise<ConnectionResponse> {
     const { method, body, redirect, maxRedirects, fetchOptions } = this.#request
-    const loadedHeaders = this.#loadedHeaders
-    this.#loadedHeaders = undefined
     return this.#send({
       method,
       target: this.#targetOf(url),
@@ -102,7 +110,6 @@ export class LentCall implements ConnectionCall {
       maxRedirects,
       fetchOptions,
       bypass,
-      loadedHeaders,
       mayRefresh: !this.#hasRefreshed,
     })
   }
@@ -111,7 +118,6 @@ export class LentCall implements ConnectionCall {
     const { redirect, fetchOptions } = this.#request
     const headers = withoutBodyHeaders(Object.entries(this.#headers))
     const target = this.#targetOf(url)
-    const loadedHeaders = this.#loadedHeaders
     return this.#send({
       method: 'GET',
       target,
@@ -119,7 +125,6 @@ export class LentCall implements ConnectionCall {
       signal,
       redirect,
       fetchOptions,
-      loadedHeaders,
       mayRefresh: false,
     })
   }
@@ -146,18 +151,34 @@ export class LentCall implements ConnectionCall {
   async #send(request: RawRequest & { readonly signal: AbortSignal }): Promise<ConnectionResponse> {
     const transport = this.#transport
     let isSent = false
+    // A probe says nothing about its write.
+    const isOwn = request.method === this.#request.method
+    const markSent = (value: boolean): void => {
+      isSent = value
+      if (isOwn) this.#isUnsent = !value
+    }
     const sendOnce: HttpTransport['send'] = async (url, each) => {
+      const { http } = transport
       // Credentials serve one request, so that a resend after a 401 gets new ones.
-      const sender = this.#login && !('authorization' in each.headers) ? this.#login : transport.http
+      const login = 'authorization' in each.headers ? undefined : this.#login
       this.#login = undefined
-      isSent = true
-      const response = await sender.send(url, each)
-      isSent = response.status !== 401
-      this.#hasRefreshed ||= !isSent && !!request.mayRefresh
+      const send = !login && http.login && (await http.login(each.headers, each.signal))
+      markSent(true)
+      const response = await (send ? send(url, each) : (login ?? http).send(url, each))
+      markSent(response.status !== 401)
       return response
     }
+    const onRefreshed = (headers: Record<string, string>): void => {
+      this.#hasRefreshed = true
+      this.#loadedHeaders &&= headers
+    }
     try {
-      return toConnectionResponse(await sendRawRequest(transport, request, sendOnce), request)
+      markSent(false)
+      const loading = this.loadHeaders()
+      // After a failure, the next attempt calls the function again.
+      if (loading) await abortable(loading, request.signal).finally(() => (this.#loading = undefined))
+      const use = { ...request, loadedHeaders: this.#loadedHeaders, onRefreshed }
+      return toConnectionResponse(await sendRawRequest(transport, use, sendOnce), request)
     } catch (error) {
       // An abort's reason can also end other requests, which were sent.
       if (!isSent && !request.signal.aborted) markLoginError(error)

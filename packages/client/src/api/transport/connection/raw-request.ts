@@ -14,7 +14,7 @@ import type { Transport } from '../transport.ts'
 import { type RedirectRules, sendConfined } from './confined-redirects.ts'
 
 /** A request that is sent as it is written. */
-export interface RawRequest extends RedirectRules, Pick<HeaderUse, 'loadedHeaders' | 'mayRefresh'> {
+export interface RawRequest extends RedirectRules, Omit<HeaderUse, 'isWrite'> {
   readonly method: string
   /** The escaped path and query, relative to the client's `baseURL`. */
   readonly target: string
@@ -42,7 +42,7 @@ export async function sendRawRequest(
   request: RawRequest,
   send: HttpTransport['send'] = (url, each) => transport.http.send(url, each),
 ): Promise<TransportResponse> {
-  const { method, target, signal, bypass, loadedHeaders, mayRefresh } = request
+  const { method, target, signal, bypass, loadedHeaders, mayRefresh, onRefreshed } = request
   const url = transport.link.baseURL + checkedPath(target)
   const body = isPending(request.body) ? await abortable(request.body, signal) : request.body
   let refusal: { readonly error: KubeError; readonly response: TransportResponse } | undefined
@@ -65,7 +65,10 @@ export async function sendRawRequest(
   }
   // `abortable` ends the request even if a custom fetch ignores its signal.
   const open = (): Promise<TransportResponse> =>
-    abortable(transport.withHeaders(signal, sendWith, { isWrite: isWrite(method), loadedHeaders, mayRefresh }), signal)
+    abortable(
+      transport.withHeaders(signal, sendWith, { isWrite: isWrite(method), loadedHeaders, mayRefresh, onRefreshed }),
+      signal,
+    )
   try {
     // undici would end a watch or a followed log when it is quiet.
     return await (asksForStream(target) ? withoutBodyTimeout(target.split('?', 1)[0]!, open) : open())

@@ -37,6 +37,8 @@ export interface HeaderUse {
   /** The result of an earlier {@link HeaderSource.load} for this request. */
   readonly loadedHeaders?: Record<string, string> | undefined
   readonly mayRefresh?: boolean | undefined
+  /** Receives the headers with which the request is sent again after a 401. */
+  readonly onRefreshed?: ((headers: Record<string, string>) => void) | undefined
 }
 
 /** Supplies request headers, and refreshes them once after a 401. */
@@ -73,7 +75,7 @@ export class HeaderSource {
   async use<T>(
     signal: AbortSignal | undefined,
     sendRequest: (headers: Record<string, string>) => Promise<T>,
-    { mayRefresh, isWrite, loadedHeaders }: HeaderUse,
+    { mayRefresh, isWrite, loadedHeaders, onRefreshed }: HeaderUse,
   ): Promise<T> {
     const source = this.#source
     const send = (given: Record<string, string>): Promise<T> => sendRequest(this.#withImpersonation(given))
@@ -96,9 +98,11 @@ export class HeaderSource {
         const refreshed = await abortable(this.#refresh(source, headers), signal).catch((failure: unknown) => {
           throw asUnsent(failure, doubtOf(error), isWrite, signal)
         })
-        return send(toRecord(refreshed))
+        headers = toRecord(refreshed)
+      } else if (!this.#refreshTransport || 'authorization' in headers) {
+        throw error
       }
-      if (!this.#refreshTransport || 'authorization' in headers) throw error
+      onRefreshed?.(headers)
       return send(headers)
     }
   }
