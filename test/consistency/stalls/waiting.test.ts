@@ -82,7 +82,7 @@ it.each([
 it("the checker finds that fallback: 'error' fails at the first 504", async () => {
   expect(violationsOf(await pollFrozenCache({ fallback: 'error' }))).toEqual([])
   const lost = { reason: 'missed', fallsBack: false, hasMissed: true, survives: () => false } as const
-  using _ = vi.spyOn(Pin.prototype, 'afterFailure').mockReturnValue(lost)
+  using _ = vi.spyOn(Pin.prototype, 'riskOf').mockReturnValue(lost)
   const violations = violationsOf(await pollFrozenCache({ fallback: 'error' }))
   expect(violations).toContainEqual(expect.stringContaining('a waiting read gave up early'))
 })
