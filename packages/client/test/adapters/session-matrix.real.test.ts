@@ -270,17 +270,35 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     expect(cluster.sent.at(-1)).toMatch(/resourceVersion=[1-9]/)
   })
 
+  const HTML = '<html>Please sign in</html>'
+  const TRUNCATED = '{"kind":"ConfigMap","metadata":{"resourceVersion":"9'
+  const respond =
+    (type: string, body: string, status = 200) =>
+    () =>
+      new Response(body, { status, headers: { 'content-type': type } })
+
   it.each([
-    ['HTML', 'text/html', '<html>Please sign in</html>', 200],
-    ['truncated JSON', 'application/json', '{"kind":"ConfigMap","metadata":{"resourceVersion":"9', 201],
-  ])('%s from a proxy is handed on unchanged and pins nothing', async (_, type, body, status) => {
+    ['HTML', 'text/html', HTML, 200],
+    ['truncated JSON', 'application/json', TRUNCATED, 201],
+  ])('a write hands on %s from a proxy unchanged, and pins nothing', async (_, type, body, status) => {
     const { call, cluster, session } = await start()
-    cluster.instead.push(() => new Response(body, { status, headers: { 'content-type': type } }))
+    cluster.instead.push(respond(type, body, status))
     const result = await call({ ...create('a'), isRaw: true })
     expect([result.status, result.text]).toEqual([status, body])
     expect(Object.values(session.exportPins().servers)).not.toContainEqual(expect.stringMatching(/^\d/))
-    cluster.instead.push(() => new Response(body, { status: 200, headers: { 'content-type': type } }))
-    expect((await call({ ...get('a'), isRaw: true })).text).toBe(body)
+  })
+
+  it('a read hands on HTML from a proxy unchanged', async () => {
+    const { call, cluster } = await start()
+    cluster.instead.push(respond('text/html', HTML))
+    expect((await call({ ...get('a'), isRaw: true })).text).toBe(HTML)
+  })
+
+  it('a read is sent again after truncated JSON from a proxy', async () => {
+    const { call, cluster } = await start()
+    await call(create('a'))
+    cluster.instead.push(respond('application/json', TRUNCATED))
+    expect(JSON.parse((await call(get('a'))).text).metadata.name).toBe('a')
   })
 
   it('a broken connection is retried on a read and surfaced on a write', async () => {
