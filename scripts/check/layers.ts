@@ -96,7 +96,9 @@ const packages: readonly LayeredPackage[] = [
       ['session/fresh-read-session.ts'],
       ['adapters/'],
       ['session/internal.ts'],
-      ['session/session-core.ts', 'session/retry-attempts.ts'],
+      ['session/session-core.ts'],
+      ['session/discovery.ts'],
+      ['session/retry-attempts.ts'],
       ['session/call/'],
       ['session/pin/'],
       ['session/token/'],
@@ -111,7 +113,9 @@ const packages: readonly LayeredPackage[] = [
     ],
     // `extension/` may import only the public API, the process-wide registries and generic helpers. The exception is
     // the private retry loop, which migrations need.
-    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/retry-operation.ts'] },
+    limitedTo: {
+      'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/retry/retry-operation.ts'],
+    },
     entryFiles: { 'session/': ['session/index.ts', 'session/internal.ts'] },
   },
   {

@@ -10,6 +10,7 @@ import { isUnstoredSubresource, parseRequest } from '../../protocol/request-path
 import { cutOffError } from './cut-off.ts'
 import { type Guard, lengthGuard, methodGuard } from './guards.ts'
 import { skippingHttpCache } from './http-cache.ts'
+import { type Agents, closeIdleSockets } from './stalled-replica.ts'
 import type { ResponseHead } from '../fetch/response.ts'
 import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from '../http-transport.ts'
 import { isNetworkFailure, ownIfFromNetwork } from '../network-error.ts'
@@ -55,7 +56,7 @@ export function axiosTransport(
     const isStreamed = !!resource && (resource.verb === 'watch' || isUnstoredSubresource(resource))
     const { transformRequest = [] } = instance.defaults as Defaults
     let guard: Guard | undefined
-    if (isWrite(method) && !request.mayBecomeGet) guard = methodGuard(method)
+    if (isWrite(method)) guard = methodGuard(method)
     else if (resource?.verb === 'list' && method !== 'HEAD') guard = lengthGuard(limit)
     const transforms = [guard?.transformRequest, bypass && skippingHttpCache(bypass)].filter(Boolean)
     // Give axios a new signal per request, so that its listeners do not pile up on a signal that many calls share.
@@ -93,6 +94,7 @@ export function axiosTransport(
       : sendOnce(url, request, request.redirect === 'manual')
   return rawTransport(send, {
     defaultHeader: (name) => defaultHeader(instance, name),
+    onSilence: (url) => closeIdleSockets(url, instance.defaults as Agents),
     hasTimeout: () => !!(instance.defaults as Defaults).timeout,
   })
 }
