@@ -38,8 +38,7 @@ function validateNetworks(networks: readonly string[]): FieldError[] {
 
 function validateChange(networks: readonly string[], before: readonly string[]): FieldError[] {
   const grows = before.length === 1 && networks.length === 2
-  if (networks.length !== before.length && !grows)
-    return [invalid(PATH, networks.length === 0 ? null : networks, IMMUTABLE)]
+  if (networks.length !== before.length && !grows) return [invalid(PATH, networks, IMMUTABLE)]
   const changed = before.flatMap((network, i) =>
     network === networks[i] ? [] : [invalid(`${PATH}[${i}]`, networks[i], IMMUTABLE)],
   )

@@ -156,7 +156,7 @@ function nodeSelectionOf(path: string, of: Fields, whenEmpty: string): NodeSelec
     errors.push(...validateNodeSelector(`${path}.nodeSelector`, selector))
     const terms = listAt(selector, 'nodeSelectorTerms')
     if (terms.length !== 1) {
-      const shown = terms.length === 0 ? null : internalValue('[]core.NodeSelectorTerm', terms)
+      const shown = isSet(selector, 'nodeSelectorTerms') ? internalValue('[]core.NodeSelectorTerm', terms) : null
       errors.push(invalid(`${path}.nodeSelector.nodeSelectorTerms`, shown, 'must have exactly one node selector term'))
     }
   }
