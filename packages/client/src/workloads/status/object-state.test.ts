@@ -50,3 +50,9 @@ it('shortens a condition, and removes control characters', () => {
     `last phase: c d; A=False: a ${'b'.repeat(489)}…: outdated`,
   )
 })
+
+it("names the finalizers in a terminating Namespace's spec", () => {
+  const metadata = { deletionTimestamp: '2020-01-01T00:00:00Z', finalizers: ['example.com/a'] }
+  const namespace = { kind: 'Namespace', metadata, spec: { finalizers: ['kubernetes'] } }
+  expect(describeState(namespace)).toBe('terminating, finalizers: example.com/a, kubernetes')
+})

@@ -67,6 +67,38 @@ describe("a wait for an apply's result", () => {
     expect(await cluster.wait()).toHaveLength(1)
   })
 
+  it.each([
+    [
+      'succeeds',
+      'adds a toleration',
+      {
+        tolerations: [
+          { key: 'spot', operator: 'Exists' },
+          { key: 'gpu', operator: 'Exists' },
+        ],
+      },
+    ],
+    ['succeeds', 'adds a node label', { nodeSelector: { 'kubernetes.io/arch': 'amd64' } }],
+    ['rejects', 'replaces a toleration', { tolerations: [{ key: 'gpu', operator: 'Exists' }] }],
+    ['rejects', 'replaces a node label', { nodeSelector: { 'kubernetes.io/os': 'windows' } }],
+    ['rejects', 'adds an argument', { containers: [{ name: 'web', args: ['-v', '-x'] }] }],
+  ])('%s if another manager %s', async (outcome, _, change) => {
+    const { kube, run, deployments } = await startSimulatedCluster()
+    const placement = {
+      tolerations: [{ key: 'spot', operator: 'Exists' }],
+      nodeSelector: { 'kubernetes.io/os': 'linux' },
+    }
+    const placed = shop('shop:1', { args: ['-v'] })
+    Object.assign((placed.spec as { template: { spec: object } }).template.spec, placement)
+    const applied = await run(kube.apply(placed, MANAGER))
+    await run(deployments.patch('shop', inPod(change), 'strategic', { fieldManager: 'queue' }))
+    const code = await run(waitForManifests(kube, applied, LIMITS)).then(
+      () => undefined,
+      (error) => error.code,
+    )
+    expect(code).toBe(outcome === 'rejects' ? 'ERR_OBJECT_REPLACED' : undefined)
+  })
+
   it("rejects for the result of a resource's apply too", async () => {
     const { deployments, run, wait } = await start()
     const first = await run(deployments.apply(shop('shop:typo'), MANAGER))
@@ -112,14 +144,17 @@ describe('a new custom resource', () => {
     expect(warnings).toEqual([expect.stringContaining('its status is empty')])
   })
 
-  it('keeps the old one from being pruned', async () => {
+  it.each([
+    [{ phase: 'Failed' }, 'its phase is Failed'],
+    [{ ready: false }, 'its ready is false'],
+  ])('keeps the old one from being pruned with the status %j', async (status, sign) => {
     const { kube, run, databases } = await start('Phase')
     await run(kube.apply(database('old'), { ...MANAGER, prune: { applySet: 'shop' } }))
-    await run(databases.status.patch('new', { status: { phase: 'Failed' } }))
+    await run(databases.status.patch('new', { status }))
     const beforeDelete = (applied: readonly KubeObject[]) => waitForManifests(kube, applied, { timeoutMs: 1000 })
     await expect(
       run(kube.apply(database('new'), { ...MANAGER, prune: { applySet: 'shop', beforeDelete } })),
-    ).rejects.toThrow('its phase is Failed')
+    ).rejects.toThrow(sign)
     expect((await run(databases.list().all())).items).toHaveLength(2)
   })
 })

@@ -8,6 +8,7 @@ import {
   writtenValueAt,
 } from '../../api/apply/managed-fields.ts'
 import { childKeys } from '../../lib/field-set.ts'
+import { isRecord } from '../../lib/validate.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer } from '../../protocol/resource-version.ts'
@@ -35,7 +36,16 @@ export function replacedField(applied: KubeObject, stored: KubeObject): string |
     childKeys(fieldsAt(all, path)!).length === 0 &&
     // A vertical autoscaler may overwrite the requests and limits.
     !(path.includes('f:resources') && fieldsAt(others, path)) &&
+    !(fieldsAt(others, path) && isExtended(writtenValueAt(applied, path), writtenValueAt(stored, path))) &&
     !isEqualJson(writtenValueAt(applied, path), writtenValueAt(stored, path))
   const path = findLeaf(fieldsAt(owned, TEMPLATE)!, hasChanged, TEMPLATE)
   return path?.map((key) => key.slice(2)).join('.')
+}
+
+/** Whether an atomic map or list still has all of its entries. A list of strings, such as `args`, is one value. */
+function isExtended(before: unknown, now: unknown): boolean {
+  if (isRecord(before) && isRecord(now))
+    return Object.entries(before).every(([key, value]) => isEqualJson(value, Reflect.get(now, key)))
+  if (!Array.isArray(before) || !Array.isArray(now)) return false
+  return before.every((entry) => isRecord(entry) && now.some((each) => isEqualJson(entry, each)))
 }

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest'
+import { crd } from '../../../../../test/support/objects.ts'
+import { startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
+import { type WaitForManifestsOptions, waitForManifests } from '../../index.ts'
+
+const database = { apiVersion: 'example.com/v1', kind: 'Database', metadata: { name: 'db' }, spec: { phase: 'AUTHN' } }
+const nested = (value: unknown, fields = {}) => ({ cluster: { value }, ...fields })
+
+async function start(name: string, status?: object, type = 'string', jsonPath = '.status.cluster.value') {
+  const cluster = await startSimulatedCluster()
+  const { kube, run } = cluster
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const version = { name: 'v1', storage: true, schema, additionalPrinterColumns: [{ name, type, jsonPath }] }
+  const objects = [crd('Database', { versions: [version] }), { ...database, status }]
+  await run(kube.apply(objects, { fieldManager: 'deploy' }))
+  const databases = kube.resource('example.com/v1', 'databases', { namespace: 'default' })
+  const wait = (options?: WaitForManifestsOptions) =>
+    run(waitForManifests(kube, database, { timeoutMs: 10_000, ...options }))
+  return { ...cluster, wait, report: (value: string) => databases.patch('db', { status: nested(value) }) }
+}
+
+it.each([
+  ['Phase shows Failed', 'Phase', nested('Failed'), 'string'],
+  ['Status shows Upgrading', 'Status', nested('Upgrading'), 'string'],
+  ['Ready shows false', 'Ready', nested(false), 'boolean'],
+  ['Ready is empty', 'Ready', { conditions: [] }, 'string'],
+])('a custom resource stays pending while its column %s, unless isReady decides', async (text, name, status, type) => {
+  const { wait } = await start(name, status, type)
+  await expect(wait()).rejects.toThrow(`its column ${text}`)
+  expect(await wait({ isReady: () => true })).toHaveLength(1)
+})
+
+it.each<[string, Parameters<typeof start>]>([
+  ['an unknown word', ['Phase', nested('Serving')]],
+  ['a message', ['Status', nested('Applied without an error')]],
+  ['an empty count', ['Ready', { conditions: [] }, 'integer']],
+  ['an empty cell beside an unconventional status', ['Ready', { endpoint: 'db:5432' }]],
+  ['its spec, without a status', ['Phase', undefined, 'string', '.spec.phase']],
+  ['a bad word beside Ready=True', ['Phase', nested('Failed', { conditions: [{ type: 'Ready', status: 'True' }] })]],
+])('a custom resource is ready if its column shows %s', async (_, column) => {
+  const { wait, warnings } = await start(...column)
+  expect(await wait()).toHaveLength(1)
+  expect(warnings).toEqual([])
+})
+
+it('reports each phase of the row, and never an end before the last', async () => {
+  const { wait, clock, report } = await start('Phase', nested('Creating'))
+  for (const [at, phase] of ['Starting', 'Running'].entries())
+    clock.setTimeout(() => void report(phase), 500 * (at + 1))
+  const seen: (string | undefined)[] = []
+  const result = await wait({ onProgress: ({ pending }) => seen.push(pending[0]?.message.split('.')[0]) })
+  expect(seen).toEqual(['its column Phase shows Creating', 'its column Phase shows Starting', undefined])
+  expect(result).toMatchObject([{ status: nested('Running') }])
+})
+
+it('outlasts throttled reads of the row', async () => {
+  const cluster = await start('Phase', nested('Failed'))
+  let faults = 2
+  cluster.intercept = (url) => (url.includes('includeObject') && faults-- > 0 ? statusResponse(429) : undefined)
+  await expect(cluster.wait()).rejects.toThrow('shows Failed')
+})
