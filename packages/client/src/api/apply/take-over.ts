@@ -15,6 +15,7 @@
  *
  * The managers in `takeOverFrom` are treated like kubectl's.
  */
+import { mayHaveBeenApplied } from '../../failures/write-outcome.ts'
 import { type FieldSet, union } from '../../lib/field-set.ts'
 import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../values/field-conflicts.ts'
 import { copyJson, parseJson } from '../../protocol/json.ts'
@@ -109,9 +110,9 @@ async function takeOver(
   try {
     return await forceOver(migrated)
   } catch (error) {
-    // If the server rejected the apply, give the fields back to their previous managers. Otherwise our next partial
+    // If the apply was rejected or never sent, give the fields back to their previous managers. Otherwise our next partial
     // apply would remove them. Throw the apply's error even if this rollback fails.
-    const isRejected = error instanceof KubeError && [400, 403, 422].includes(error.code)
+    const isRejected = error instanceof KubeError ? [400, 403, 422].includes(error.code) : !mayHaveBeenApplied(error)
     if (isRejected) await setManagers(migrated, managedFieldsOf(live)).catch(() => {})
     throw error
   }

@@ -5,6 +5,9 @@ const NAMESPACE = 'To select a namespace, call .in(namespace) on the resource'
 
 export const PATCH_ARGUMENTS = "Call patch(name, patch, type, options), as in patch('web', operations, 'json')"
 
+export const PATCH_FUNCTION =
+  'expected a partial object or a list of operations, got a function. To change the current object in a function, use createOrUpdate(object, mutate), or retryOnConflict for a subresource'
+
 export const RESOURCE_ARGUMENTS =
   "Call kube.resource(apiVersion, plural, { namespace }), as in kube.resource('example.com/v1', 'widgets', { namespace: 'default' })"
 

@@ -127,11 +127,27 @@ describe('a body for the status subresource', () => {
     expect(server.sent).toEqual([])
   })
 
+  it('is refused in an update with any other misplaced field, which would erase the status', async () => {
+    await deployments.status.patch(name, { status: { replicas: 2 } })
+    await expect(deployments.status.update({ metadata: { name }, ready: true } as {})).rejects.toThrow('unknown field')
+    expect(await deployments.get(name)).toMatchObject({ status: { replicas: 2 } })
+  })
+
   it('may release the status with a whole object', async () => {
     await deployments.status.apply({ metadata: { name }, status: { conditions } } as {}, MANAGER)
     const released = await deployments.status.apply(deployment(name, 'web:1'), MANAGER)
     expect(released).not.toHaveProperty('status.conditions.0')
   })
+})
+
+it.each([
+  ['patch', () => deployments.patch(name, (() => {}) as {})],
+  ['status.patch', () => deployments.status.patch(name, (() => {}) as {})],
+  ['scale.patch', () => deployments.scale.patch(name, (() => {}) as {}, 'strategic')],
+])('%s refuses a function before sending', async (_, write) => {
+  server.sent.length = 0
+  await expect(async () => write()).rejects.toThrow(/got a function.*createOrUpdate/)
+  expect(server.sent).toEqual([])
 })
 
 describe("null in a Secret's stringData", () => {

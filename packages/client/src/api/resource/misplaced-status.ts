@@ -50,6 +50,12 @@ export function isOnlyStatus(given: unknown): boolean {
   return !!status && !changesMetadata && fields.every((field) => field === 'status' || TYPE_AND_METADATA.test(field))
 }
 
+/** Whether an object has a status, and otherwise only its type and metadata. */
+export function hasOnlyStatus(given: unknown): boolean {
+  const { status, ...others } = Object(parsed(given)) as Record<string, unknown>
+  return !!status && Object.keys(others).every((field) => others[field] === undefined || TYPE_AND_METADATA.test(field))
+}
+
 /**
  * Sends a patch of only the status, and rejects if the resource has a status subresource. Unless discovery is cached,
  * it asks afterwards: the patch is harmless, and a wait would let a later write overtake it.
@@ -69,7 +75,8 @@ export async function patchStatusField<R>(
   return stored
 }
 
-function unsent(message: string): TypeError {
+/** An error for a write that has not been sent. */
+export function unsent(message: string): TypeError {
   const error = ownError(new TypeError(message))
   rememberDoubt(error, false)
   return error

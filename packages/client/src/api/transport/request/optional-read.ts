@@ -5,5 +5,5 @@
 /** Marks a read that needs its permission, such as a check before the client goes on. */
 export const PROBE = { freshread: 'probe' } as const
 
-/** Marks a read that only adds detail to a message. The mock server's `rbacRules` omits its permission. */
+/** Marks a read that the client can do without, such as one that adds detail to a message. The mock server's `rbacRules` omits its permission. */
 export const OPTIONAL_READ = { freshread: 'optional' } as const

@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest'
+import { crd } from '../../../../../test/support/objects.ts'
+import { setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
+import { type ResourceClient, mayHaveBeenApplied } from '../../index.ts'
+
+const MANAGER = { fieldManager: 'operator' }
+const identity = { apiVersion: 'example.com/v1', kind: 'Database', metadata: { name: 'db' } }
+const whole = { ...identity, spec: { size: 3 } }
+const report = (phase: string) => ({ ...identity, status: { phase } })
+const READ = /^GET .*\/databases\/db/
+
+async function start(subresources: object = { status: {} }) {
+  const setup = setUpDeployment()
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const definition = crd('Database', { versions: [{ name: 'v1', storage: true, schema, subresources }] })
+  await setup.run(setup.other.apply(definition, MANAGER))
+  const databases: ResourceClient = setup.kube.resource('example.com/v1', 'databases', { namespace: 'default' })
+  return { ...setup, databases, current: () => setup.stored('databases', 'db') }
+}
+type Setup = Awaited<ReturnType<typeof start>>
+
+describe("an apply of only a status by the spec's manager", () => {
+  it.each<[string, (setup: Setup) => Promise<unknown>]>([
+    ['apply', ({ databases }) => databases.apply(report('Running'), MANAGER)],
+    ['an undefined spec', ({ databases }) => databases.apply({ ...report('Running'), spec: undefined } as {}, MANAGER)],
+    ['patch', ({ databases }) => databases.patch('db', report('Running'), 'apply', MANAGER)],
+    ['JSON text', ({ databases }) => databases.patch('db', JSON.stringify(report('Running')), 'apply', MANAGER)],
+    ['kube.apply', ({ kube }) => kube.apply(report('Running'), MANAGER)],
+  ])('is not sent through %s', async (_, write) => {
+    const setup = await start()
+    await setup.run(setup.other.apply(whole, MANAGER))
+    const error = await setup.failure(write(setup))
+    expect(error.message).toMatch(/would erase the "spec" that the manager "operator" has applied\. Use status\.apply/)
+    expect(setup.writes()).toEqual([])
+  })
+
+  it("leaves the old manager's fields alone in a takeover", async () => {
+    const { run, other, databases, failure, current } = await start()
+    await run(other.apply(whole, { fieldManager: 'helm' }))
+    await failure(databases.apply(report('Running'), { ...MANAGER, takeOverFrom: ['helm'] }))
+    expect(await current()).toMatchObject({ spec: whole.spec, metadata: { managedFields: [{ manager: 'helm' }] } })
+  })
+
+  it('is not sent if the read fails', async () => {
+    const { databases, before, failure, writes } = await start()
+    before(READ, () => statusResponse(400))
+    expect(mayHaveBeenApplied(await failure(databases.apply(report('Running'), MANAGER)))).toBe(false)
+    expect(writes()).toEqual([])
+  })
+
+  it('only warns if the read is forbidden', async () => {
+    const { run, other, databases, before, warnings } = await start()
+    await run(other.apply(whole, MANAGER))
+    before(READ, () => statusResponse(403))
+    await run(databases.apply(report('Running'), MANAGER))
+    expect(warnings).toEqual([expect.stringContaining('the server ignored the status')])
+  })
+})
+
+it('a kind without a spec is applied with only a status, also twice', async () => {
+  const { run, databases, warnings } = await start({})
+  await run(databases.apply(report('Starting'), MANAGER))
+  expect(await run(databases.apply(report('Running'), MANAGER))).toMatchObject(report('Running'))
+  expect(warnings).toEqual([])
+})
+
+it("another manager's apply of only a status keeps the spec", async () => {
+  const { run, databases } = await start({})
+  await run(databases.apply(whole, { fieldManager: 'deploy' }))
+  expect(await run(databases.apply(report('Running'), MANAGER))).toMatchObject({ ...whole, ...report('Running') })
+})
+
+it('the later of two such applies wins, although the first read is slower', async () => {
+  const { run, databases, before, current } = await start({})
+  before(READ, () => statusResponse(429, { details: { retryAfterSeconds: 1 } }))
+  await run(Promise.all(['Starting', 'Running'].map((phase) => databases.apply(report(phase), MANAGER))))
+  expect(await current()).toMatchObject(report('Running'))
+})
+
+it.each([whole, identity, { ...whole, status: {} }])('any other apply reads nothing (%#)', async (object) => {
+  const { run, databases, sent } = await start()
+  await run(databases.apply(object, MANAGER))
+  expect(sent).toEqual([expect.stringMatching(/^PATCH/)])
+})
