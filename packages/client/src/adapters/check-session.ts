@@ -12,7 +12,9 @@ export function checkSession(owner: string, session: Requester, ...earlier: unkn
     const position = earlier.length === 1 ? 'second' : 'third'
     throw new TypeError(`${owner}: the arguments are in the wrong order; pass the session as the ${position} argument`)
   }
-  if (typeof session?.request !== 'function')
-    throw new TypeError(`${owner}: ${describeValue(session)} is not a session; pass a FreshReadSession`)
+  if (typeof session?.request !== 'function') {
+    const client = owner === 'attachFreshRead' ? ', or a client from connect()' : ''
+    throw new TypeError(`${owner}: ${describeValue(session)} is not a session; pass a FreshReadSession${client}`)
+  }
   closerOf(session)
 }

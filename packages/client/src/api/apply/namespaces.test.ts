@@ -80,6 +80,16 @@ describe('on a client from with({ namespace })', () => {
     expect(await run(deleteManifests(kube.with({ namespace: name }), input, options))).toHaveLength(input.length)
   })
 
+  it("apply with prune names the client's namespace, whose ApplySet still prunes", async () => {
+    const { kube, run, failure, members } = setUpDeployment()
+    const [scoped, prune] = [kube.with(chosen), { applySet: 'shop' }]
+    const inShop = (name: string) => [namespace('shop'), configMap(name, { namespace: 'shop' })]
+    await run(apply(kube, inShop('old'), { prune }))
+    const { message } = await failure(apply(scoped, inShop('new'), { prune }))
+    await run(apply(scoped, inShop('new'), { prune, namespace: /pass namespace: '(\w+)'/.exec(message)![1] }))
+    expect(await members('configmaps')).toEqual(['new'])
+  })
+
   it('apply accepts objects of another namespace', async () => {
     const { kube, run } = setUpDeployment()
     expect(await run(apply(kube.with({ namespace: 'staging' }), [elsewhere], {}))).toHaveLength(1)

@@ -105,7 +105,10 @@ const scopedGroup = `${uniqueName()}.example.com`
 it.each<[string, Variant]>([
   [`spec.selector is ${PLAIN}`, (value) => workload('Deployment', value)],
   [`data is ${PLAIN}`, (key) => of('v1', 'ConfigMap', { immutable: true, data: { key } })],
-  [`spec is partly ${PLAIN}`, (hostname) => of('v1', 'Pod', { spec: template('web', 'web', { hostname }).spec })],
+  [
+    "spec is partly immutable. To change a pod's resources or add a debug container, patch its subresource('resize') or subresource('ephemeralcontainers'). Any other change needs a new pod. Deleting this object stops its containers, and loses",
+    (hostname) => of('v1', 'Pod', { spec: template('web', 'web', { hostname }).spec }),
+  ],
   [
     `roleRef is ${PLAIN}`,
     (name) => of('rbac.authorization.k8s.io/v1', 'RoleBinding', { roleRef: { kind: 'Role', name } }),

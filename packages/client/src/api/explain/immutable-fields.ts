@@ -32,6 +32,7 @@ const LOSSES: Readonly<Record<string, string>> = {
   nodes: 'deletes its pods',
   persistentvolumeclaims: VOLUME_LOSS,
   persistentvolumes: VOLUME_LOSS,
+  pods: 'stops its containers, and loses their logs and its emptyDir volumes',
   secrets: 'loses any value that the manifest omits',
   services: 'releases its IP addresses',
   statefulsets: "stops its pods and can delete their claims, unless you pass propagationPolicy: 'Orphan'",
@@ -39,6 +40,10 @@ const LOSSES: Readonly<Record<string, string>> = {
 
 /** Deleting one of these stops its pods, and they return only if the server accepts the new manifest. */
 const WORKLOADS: readonly string[] = ['daemonsets', 'deployments', 'jobs', 'replicasets']
+
+/** The server gives the same error for any change to a pod's spec, so it cannot tell whether a subresource would do. */
+const POD_SUBRESOURCES =
+  "To change a pod's resources or add a debug container, patch its subresource('resize') or subresource('ephemeralcontainers'). Any other change needs a new pod"
 
 interface Target {
   readonly group: string
@@ -82,6 +87,7 @@ function deletionRemedy({ group, resource, namespace }: Target): string {
   // The manifest may lack the namespace, and another one may have an object of the same name.
   const scope = namespace ? `namespace: ${JSON.stringify(namespace)}, ` : ''
   const remedy = `${caution}, delete only this object first, with deleteManifests(kube, [object], { ${scope}wait: true }), and apply it again`
+  if (group === '' && resource === 'pods') return `${POD_SUBRESOURCES}. ${remedy}`
   if (!isBuiltInGroup(group) || !WORKLOADS.includes(resource)) return remedy
   return `${remedy}. All of its pods stop until the new ones have started, so check the manifest before you delete`
 }

@@ -271,7 +271,7 @@ describe('a request that the client must not send', () => {
     [{ env: { fetch } }, /"env.fetch"/],
     [{ headers: { Authorization: 'Bearer other' } }, /with\(/],
     [{ headers: { 'Impersonate-User': 'admin' } }, /with\(/],
-    [{ baseURL: 'http://other.test' }, /URL below/],
+    [{ baseURL: 'http://other.test' }, /"baseURL" is not below.*Remove it/],
     [{ baseURL: '/..%2Fother' }, /Invalid path/],
   ] as [CreateAxiosDefaults, RegExp][])('with %o is a TypeError', async (config, message) => {
     const { kube, requests } = stubClient(() => Response.json(POD))
@@ -381,4 +381,8 @@ it("does not keep its users' clients in memory", async () => {
   await new Promise(setImmediate)
   globalThis.gc!()
   expect(clients.filter((client) => client.deref()).length).toBeLessThan(5)
+})
+
+it('names connect() if the second argument is missing', () => {
+  expect(() => attachFreshRead(axios.create(), undefined as never)).toThrow('or a client from connect()')
 })

@@ -20,9 +20,7 @@ export const clientAdapter: ClientAdapter = async (connection, config, bare, run
   const { signal: callerSignal, cancelToken } = config
   let call: ConnectionCall
   try {
-    call = connection.open(toConnectionRequest(config, bare, connection.baseURL), () =>
-      cancelToken?.unsubscribe(call.abort),
-    )
+    call = connection.open(toConnectionRequest(config, bare, connection), () => cancelToken?.unsubscribe(call.abort))
   } catch (error) {
     rememberDoubt(error, false)
     throw error

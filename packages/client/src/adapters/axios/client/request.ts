@@ -1,7 +1,8 @@
 import type { PassThrough } from 'node:stream'
+import { ownError } from '../../../lib/caller-stack.ts'
 import { isBrowser, isBytes, nodeModule } from '../../../lib/platform.ts'
 import { resolveUrl } from '../../../protocol/request-path.ts'
-import type { ConnectionRequest } from '../../connection.ts'
+import type { Connection, ConnectionRequest } from '../../connection.ts'
 import { pickFetchOptions } from '../../http-transport.ts'
 import { type BufferedBody, type Upload, bufferBody, isPending } from '../../request-body.ts'
 import { isNodeStream, isStream } from '../../streams.ts'
@@ -23,12 +24,17 @@ export const uploadSizes: WeakMap<Config, number> = /* @__PURE__ */ new WeakMap(
  *
  * @throws TypeError if the config sets an option that the client cannot honour
  */
-export function toConnectionRequest(config: Config, bare: BareInstance, clientURL: string): ConnectionRequest {
+export function toConnectionRequest(config: Config, bare: BareInstance, connection: Connection): ConnectionRequest {
   refuseOwnTransport(config)
   const { baseURL = '', maxRedirects, withCredentials } = config
   const given = (config.fetchOptions ?? {}) as RequestInit
-  if (!/^(\w+:)?\/\//.test(baseURL)) config.baseURL = `${clientURL}/${baseURL.replace(/^\//, '')}`
+  if (!/^(\w+:)?\/\//.test(baseURL)) config.baseURL = `${connection.baseURL}/${baseURL.replace(/^\//, '')}`
   const url = urlOf(config, bare)
+  if (!connection.includes(url) && connection.includes(config.url ?? '')) {
+    // Do not quote axios's `baseURL`, which may contain a password.
+    const problem = `axios's "baseURL" is not below the client's, ${connection.baseURL}`
+    throw ownError(new TypeError(`attachFreshRead: ${problem}. Remove it, or pass that server to connect()`))
+  }
   const method = config.method!.toUpperCase()
   // Ignore a signal without `addEventListener`. axios accepts an object that only has `aborted`.
   const signal = config.signal?.addEventListener && (config.signal as AbortSignal)
