@@ -141,6 +141,7 @@ export interface ClusterDelays {
  * | A probe or hook uses gRPC, or a port that the function or script does not serve | It succeeds | It fails |
  * | A process uses a directory of the real image | The directory is created | The directory does not exist |
  * | A volume or variable has a source such as `clusterTrustBundle`, `podCertificate`, `csi`, `nfs` or `fileKeyRef` | It is empty | The container does not start |
+ * | A pod's ResourceClaim or its template does not exist. One that exists is never allocated | The pod runs without it | The pod does not start until it exists |
  *
  * Most Deployments specify an image but no command, and they work in both modes without a warning. Outside a Job, a
  * container without a command runs until it is stopped, and its port probes succeed.

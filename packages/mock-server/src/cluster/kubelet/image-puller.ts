@@ -10,6 +10,7 @@ export class ImagePuller {
   readonly #sandbox: Sandbox
   readonly #events: ContainerEvents
   readonly #backoff = new Backoff()
+  #hasCheckedSecrets = false
   #failure: { readonly image: string; readonly retryAt: number; readonly message: string } | undefined
 
   constructor(sandbox: Sandbox, events: ContainerEvents) {
@@ -26,6 +27,7 @@ export class ImagePuller {
       const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": invalid reference format`
       return { reason: 'InvalidImageName', message }
     }
+    this.#reportMissingSecrets()
     const { pullError } = images.find(image)
     if (pullError !== undefined) {
       if (imagePullPolicy !== 'Never') return this.#failPull(image, pullError)
@@ -63,6 +65,19 @@ export class ImagePuller {
     if (reason === 'InvalidImageName') this.#events.warning('InspectFailed', message)
     if (reason === 'ErrImageNeverPull') this.#events.warning(reason, message)
     this.#events.warning('Failed', `Error: ${reason}`)
+  }
+
+  /** A real kubelet also pulls without them, which succeeds for a public image. */
+  #reportMissingSecrets(): void {
+    const { pod, references, events } = this.#sandbox
+    if (this.#hasCheckedSecrets) return
+    this.#hasCheckedSecrets = true
+    const missing = (pod.spec.imagePullSecrets ?? [])
+      .map(({ name }) => name)
+      .filter((name) => name && !references.get('secrets', { name, optional: true }))
+    if (missing.length === 0) return
+    const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`
+    events.warning(pod, 'FailedToRetrieveImagePullSecret', message)
   }
 
   #failPull(image: string, cause: string): Waiting {

@@ -5,6 +5,7 @@ import { isPodTerminal, type Pod } from '../framework/objects.ts'
 import type { ContainerRole, Obstacle } from './container-types.ts'
 import { ContainerWorker } from './container-worker.ts'
 import { isSkipped } from './main-process.ts'
+import { PodClaims } from './pod-claims.ts'
 import { buildPodStatus, type PodPhase } from './pod-status.ts'
 import { PodVolumes } from './pod-volumes.ts'
 import type { Sandbox } from './sandbox.ts'
@@ -21,6 +22,7 @@ export class PodWorker {
   /** Init containers and sidecars in spec order, followed by the app and ephemeral containers. */
   readonly #containers = new Map<string, ContainerWorker>()
   readonly #volumes: PodVolumes
+  readonly #claims: PodClaims
   #startDelay: Countdown | undefined
   #terminationDelay: Countdown | undefined
   #hasVolumes = false
@@ -36,6 +38,7 @@ export class PodWorker {
   constructor(sandbox: Sandbox) {
     this.sandbox = sandbox
     this.#volumes = new PodVolumes(sandbox)
+    this.#claims = new PodClaims(sandbox)
     this.#addContainers()
   }
 
@@ -47,8 +50,9 @@ export class PodWorker {
     return [...this.#containers.values()].some(({ isRunning }) => isRunning)
   }
 
-  /** The failing mount or probe that blocks the pod, if any. The pod's status does not include these failures. */
+  /** The missing claim, or the failing mount or probe, that blocks the pod, if any. The pod's status does not include these failures. */
   get obstacle(): Obstacle | undefined {
+    if (this.#claims.error) return { reason: 'FailedPrepareDynamicResources', message: this.#claims.error }
     if (this.#volumes.error) return { reason: 'FailedMount', message: this.#volumes.error }
     const unhealthy = [...this.#containers.values()].find(({ probeFailure }) => probeFailure)
     return unhealthy && { reason: 'Unhealthy', message: `container "${unhealthy.name}": ${unhealthy.probeFailure}` }
@@ -162,6 +166,7 @@ export class PodWorker {
   async #prepare(): Promise<void> {
     const { context, images, pod, requestSync } = this.sandbox
     if (pod.metadata.deletionTimestamp && this.#hasVolumes) return
+    if (pod.spec.resourceClaims && !(await this.#claims.sync())) return
     const specs = [...this.#containers.values()]
       .map(({ spec }) => spec)
       .filter((spec) => !isSkipped(this.sandbox, spec))
