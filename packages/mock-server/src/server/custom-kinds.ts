@@ -3,6 +3,7 @@ import type { CustomResourceDefinition } from '../apiserver/apiextensions/types.
 import { groupVersion } from '../apiserver/resources/group-version.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import type { JournalEntry } from '../control/journal/journal.ts'
+import { hasUnservedKinds } from '../lib/schema/built-in.ts'
 import { printWarning } from '../lib/terminal.ts'
 import { isDNS1035Label, isDNSSubdomain } from '../lib/validation/names.ts'
 import type { KubeServerOptions } from './options.ts'
@@ -84,8 +85,10 @@ export function customKindHint(
   const builtIn = served.find((other) => other.builtIn && other.resource === resource)
   return [
     `This mock server does not serve ${[group, version, resource].filter(Boolean).join('/')}.`,
-    builtIn ? `For the built-in ${builtIn.kind}, use ${groupVersion(builtIn)}. For a custom kind, load` : 'Load',
-    `its CRD, or add { ${fields.filter(Boolean).join(', ')} } to the option customKinds.`,
+    hasUnservedKinds(group)
+      ? 'Kubernetes has it off by default. To serve it without validation,'
+      : `${builtIn ? `For the built-in ${builtIn.kind}, use ${groupVersion(builtIn)}. For a custom kind, load` : 'Load'} its CRD, or`,
+    `add { ${fields.filter(Boolean).join(', ')} } to the option customKinds.`,
     ...(namespace === '' && !isClusterScoped ? ['If the kind is cluster-scoped, also set namespaced: false.'] : []),
   ].join(' ')
 }

@@ -21,6 +21,11 @@ export function isUnserved(apiVersion: string, kind: string): boolean {
   return Object.hasOwn(unserved, apiVersion) && unserved[apiVersion]!.includes(kind)
 }
 
+/** Whether Kubernetes has kinds in this group that it does not serve by default. */
+export function hasUnservedKinds(group: string): boolean {
+  return Object.keys(unservedKinds).some((apiVersion) => apiVersion.startsWith(`${group}/`))
+}
+
 function indexKinds(): ReadonlyMap<string, SchemaNode> {
   const index = new Map<string, SchemaNode>()
   for (const raw of Object.values(builtInSchemas())) {

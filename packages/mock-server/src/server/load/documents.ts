@@ -46,32 +46,40 @@ const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
  */
 export function parseDocuments(input: string | Uint8Array, type: 'manifest' | 'kubeconfig'): Document[] {
   const text = typeof input === 'string' ? input : decodeText(input)
+  const position = { document: 1, line: 1 }
   try {
     const json = parseJSONStream(text)
     if (type === 'kubeconfig') return json ?? [...readDocuments(text, false, { allowOverrides: true })]
     if (json?.every(({ duplicates }) => duplicates.length === 0)) return json
     // The reader would parse a bare array as YAML, which rejects some of JSON's escapes.
     const isArray = json?.length === 1 && Array.isArray(json[0]!.value)
-    const documents = readManifest(isArray ? `{"items":${text}}` : text, typeof input === 'string')
+    const documents = readManifest(isArray ? `{"items":${text}}` : text, typeof input === 'string', position)
     // JSON's messages give the whole path of a repeated key.
     return json ?? documents
   } catch (cause) {
     // V8's message for invalid JSON quotes the text.
     if (!(cause instanceof YAMLSyntaxError))
       throw (cause as Error).name === 'SyntaxError' ? new TypeError(`invalid JSON; ${JSON_HINT}`) : cause
-    const message = typeof input === 'string' ? cause.message : withoutContents(cause.message)
+    const problem = typeof input === 'string' ? cause.message : withoutContents(cause.message)
+    // Like Go's, the parser gives no line for an error on a document's first line.
+    const start = /yaml: line \d/.test(problem) ? '' : ` (the document starts at line ${position.line})`
+    const message = `document ${position.document}: ${problem}${start}`
     const hint = HINTS.find(([pattern]) => pattern.test(text))?.[1]
     throw new TypeError(hint === undefined ? message : `${message}; ${hint}`, { cause })
   }
 }
 
-/** Reads a manifest as the client's `apply` does. A repeated key is an error only if it loses data. */
-function readManifest(text: string, mayQuote: boolean): Document[] {
+/**
+ * Reads a manifest as the client's `apply` does. A repeated key is an error only if it loses data.
+ *
+ * @param position receives the number and the first line of the document that is being read
+ */
+function readManifest(text: string, mayQuote: boolean, position: { document: number; line: number }): Document[] {
   const documents: Document[] = []
   let repeats: RepeatedKey[] = []
   const onRepeat = (map: object, key: string, line: number): unknown =>
     repeats.push({ map, key, line, earlier: Reflect.get(map, key) })
-  for (const value of scanManifestDocuments(text, onRepeat)) {
+  for (const value of scanManifestDocuments(text, onRepeat, (line) => (position.line = line))) {
     const lossy = repeats.find(losesData)
     if (lossy)
       throw new TypeError(
@@ -79,6 +87,7 @@ function readManifest(text: string, mayQuote: boolean): Document[] {
       )
     const duplicates = repeats.map(({ key, line }) => `line ${line}: key ${goQuote(key)} already set in map`)
     documents.push({ value, duplicates })
+    if (value !== null) position.document++
     repeats = []
   }
   return documents

@@ -93,7 +93,9 @@ describe('files', () => {
   test('the error names a file that contains no valid Kubernetes objects', async () => {
     const broken = await write('broken.yaml', 'secret: [1')
     const telling = (error: Error): boolean => error.message.includes('secret')
-    await expect(kube.load(broken)).rejects.toThrow(`load: ${broken.href}: yaml: line 1: did not find expected`)
+    await expect(kube.load(broken)).rejects.toThrow(
+      `load: ${broken.href}: document 1: yaml: line 1: did not find expected`,
+    )
     await expect(kube.load(broken)).rejects.not.toSatisfy(telling)
     await expect(kube.load(new File(['just words'], 'words.txt'))).rejects.toThrow(
       /^load: words\.txt: expected a Kubernetes object, got a string\nNothing was loaded\.$/,

@@ -4,6 +4,7 @@ import type { CustomResourceDefinition } from '../../apiserver/apiextensions/typ
 import { groupVersion } from '../../apiserver/resources/group-version.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { VerbHost } from '../../apiserver/request/scope.ts'
+import { hasUnservedKinds } from '../../lib/schema/built-in.ts'
 
 /** Returns a warning if the object is computed per request instead of stored, such as a ComponentStatus or PodMetrics. */
 export function skipWarning(host: VerbHost, { apiVersion = '', kind = '', metadata }: KubeObject): string | undefined {
@@ -31,11 +32,19 @@ export async function resourceOf(
   const sibling = others.find((resource) => resource.group === group)
   const unserved = metadata?.uid && sibling && (await unservedVersion(host, sibling, version))
   if (unserved) return unserved
-  let remedy =
-    others.length > 0 ? `use ${others.map(groupVersion).join(' or ')}` : 'check the spelling, or load its CRD too'
-  if (group.includes('.') && !host.registry.all().some((other) => other.builtIn && other.group === group)) {
+  const builtIn = host.registry.all().filter((other) => other.builtIn && other.group === group)
+  const isBuiltIn = builtIn.length > 0 || hasUnservedKinds(group)
+  // A CRD's group must contain a dot.
+  const mayDeclare = group.includes('.') && !(isBuiltIn && others.length > 0)
+  let remedy = mayDeclare ? 'check the spelling, or load its CRD too' : 'check the spelling'
+  if (others.length > 0) remedy = `use ${others.map(groupVersion).join(' or ')}`
+  else if (isBuiltIn) {
+    const kinds = [...new Set(builtIn.map((other) => other.kind))].join(', ') || 'none'
+    remedy = `check the spelling. Of this built-in group, the mock server has only the kinds that are on by default: ${kinds}`
+  }
+  if (mayDeclare) {
     remedy +=
-      `. To serve it without a CRD file, add { apiVersion: '${apiVersion}', kind: '${kind}' } to the option ` +
+      `. To serve it without ${isBuiltIn ? 'validation' : 'a CRD file'}, add { apiVersion: '${apiVersion}', kind: '${kind}' } to the option ` +
       `customKinds, or pass --custom-kind ${apiVersion}/${kind}`
     if (!metadata?.namespace)
       remedy += `. If the kind is cluster-scoped, also set namespaced: false, or pass --custom-kind ${apiVersion}/${kind},namespaced=false`
