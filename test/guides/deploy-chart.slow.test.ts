@@ -1,6 +1,6 @@
 // Runs `deployChart` of docs/guides/helm-hooks.md.
 import { expect, test } from 'vitest'
-import type { KubeClient } from '../../packages/client/src/index.ts'
+import { type KubeClient, waitFor } from '../../packages/client/src/index.ts'
 import { formatManifests } from '../../packages/client/src/yaml.ts'
 import { job } from '../../packages/client/test/support/manifests.ts'
 import { configMap, deployment } from '../support/objects.ts'
@@ -58,6 +58,23 @@ test('keeps the old Deployment until a renamed one is ready', async () => {
   await deploy([named('old', 'web')])
   await expect(deploy([named('new', 'missing')], 500)).rejects.toMatchObject({ name: 'TimeoutError' })
   expect(await names('deployments')).toContain('old')
+})
+
+test('prunes nothing if someone rolls back during the wait', async () => {
+  const { kube, server, deploy, names } = await start()
+  await deploy([{ ...deployment('web', 'web'), metadata: { name: 'web' } }, configMap('old')])
+  const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'shop' })
+  const deploying = deploy([{ ...deployment('web', 'missing'), metadata: { name: 'web' } }, configMap('new')])
+  const outcome = deploying.catch((error: unknown) => error)
+  await waitFor(deployments, 'web', (object) => object?.metadata.generation === 2)
+  await server.cluster.settled()
+  await deployments.patch(
+    'web',
+    [{ op: 'replace', path: '/spec/template/spec/containers/0/image', value: 'web' }],
+    'json',
+  )
+  expect(await outcome).toMatchObject({ code: 'ERR_OBJECT_REPLACED' })
+  expect(await names('configmaps')).toContain('old')
 })
 
 test('does not hang on a finalizer', async () => {
