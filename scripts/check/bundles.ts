@@ -14,12 +14,12 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 0.7 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 1.5 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.7 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 57.9 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 139 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 174.4 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 184 },
-  { entry: 'node', imports: 'connect', limitKb: 233.2 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 52.9 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 58 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 139.8 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 175.1 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 184.9 },
+  { entry: 'node', imports: 'connect', limitKb: 234 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 53.4 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */

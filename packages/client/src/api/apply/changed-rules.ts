@@ -5,18 +5,17 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 
 type Part = (object: KubeObject) => unknown
 
-const labels =
-  (prefix: string): Part =>
-  ({ metadata }) =>
-    Object.fromEntries(Object.entries(metadata?.labels ?? {}).filter(([key]) => key.startsWith(prefix)))
+function labelsOf({ metadata }: KubeObject, prefix: string): object {
+  return Object.fromEntries(Object.entries(metadata?.labels ?? {}).filter(([key]) => key.startsWith(prefix)))
+}
 
 /**
  * A kind, the text of the refusals that it causes, and the part of it that admission reads.
  * An admission policy is no such kind: the server loads its change a second later, so the apply fails too.
  */
 const RULES: readonly (readonly [kind: string, refusal: string, part: Part])[] = [
-  ['Namespace', 'violates PodSecurity', labels('pod-security.kubernetes.io/enforce')],
-  ['Namespace', 'admin access to devices', labels('resource.kubernetes.io/admin-access')],
+  ['Namespace', 'violates PodSecurity', (object) => labelsOf(object, 'pod-security.kubernetes.io/enforce')],
+  ['Namespace', 'admin access to devices', (object) => labelsOf(object, 'resource.kubernetes.io/admin-access')],
   ['StorageClass', 'must support resize', (object) => !fieldsOf(object)['allowVolumeExpansion']],
   ['LimitRange', ' usage per ', (object) => fieldsOf(object)['spec']],
 ]
