@@ -95,3 +95,10 @@ describe('on a client from with({ namespace })', () => {
     expect(await run(apply(kube.with({ namespace: 'staging' }), [elsewhere], {}))).toHaveLength(1)
   })
 })
+
+it("the wait of deleteManifests names the finalizer in a Namespace's spec", async () => {
+  const { kube, run, failure } = setUpDeployment()
+  await run(apply(kube, [namespace('x'), configMap('a', { namespace: 'x', finalizers: ['example.com/hold'] })], {}))
+  const { message } = await failure(deleteManifests(kube, [namespace('x')], { wait: true, timeoutMs: 1000 }))
+  expect(message).toContain('(finalizers: kubernetes)')
+})

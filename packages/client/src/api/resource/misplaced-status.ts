@@ -50,10 +50,14 @@ export function isOnlyStatus(given: unknown): boolean {
   return !!status && !changesMetadata && fields.every((field) => field === 'status' || TYPE_AND_METADATA.test(field))
 }
 
-/** Whether an object has a status, and otherwise only its type and metadata. */
+/** Whether an apply's body has the key `status`, even without a value, and otherwise only its type and metadata. */
 export function hasOnlyStatus(given: unknown): boolean {
-  const { status, ...others } = Object(parsed(given)) as Record<string, unknown>
-  return !!status && Object.keys(others).every((field) => others[field] === undefined || TYPE_AND_METADATA.test(field))
+  const body = parsed(given)
+  // The body may also be YAML, whose top-level keys start a line.
+  const fields = isRecord(body)
+    ? Object.keys(body).filter((field) => field === 'status' || Reflect.get(body, field) !== undefined)
+    : (String(given).match(/^\w+(?=:)/gm) ?? [])
+  return fields.includes('status') && fields.every((field) => field === 'status' || TYPE_AND_METADATA.test(field))
 }
 
 /**

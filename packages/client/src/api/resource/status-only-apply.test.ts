@@ -3,6 +3,7 @@ import { crd } from '../../../../../test/support/objects.ts'
 import { setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { type ResourceClient, mayHaveBeenApplied } from '../../index.ts'
+import { formatManifests } from '../../yaml.ts'
 
 const MANAGER = { fieldManager: 'operator' }
 const identity = { apiVersion: 'example.com/v1', kind: 'Database', metadata: { name: 'db' } }
@@ -26,12 +27,14 @@ describe("an apply of only a status by the spec's manager", () => {
     ['an undefined spec', ({ databases }) => databases.apply({ ...report('Running'), spec: undefined } as {}, MANAGER)],
     ['patch', ({ databases }) => databases.patch('db', report('Running'), 'apply', MANAGER)],
     ['JSON text', ({ databases }) => databases.patch('db', JSON.stringify(report('Running')), 'apply', MANAGER)],
+    ['YAML text', ({ databases }) => databases.patch('db', formatManifests([report('Running')]), 'apply', MANAGER)],
+    ['an unset status', ({ databases }) => databases.apply({ ...identity, status: undefined } as {}, MANAGER)],
     ['kube.apply', ({ kube }) => kube.apply(report('Running'), MANAGER)],
   ])('is not sent through %s', async (_, write) => {
     const setup = await start()
     await setup.run(setup.other.apply(whole, MANAGER))
     const error = await setup.failure(write(setup))
-    expect(error.message).toMatch(/would erase the "spec" that the manager "operator" has applied\. Use status\.apply/)
+    expect(error.message).toMatch(/would erase the "spec" of the manager "operator".*use status\.apply/)
     expect(setup.writes()).toEqual([])
   })
 
@@ -82,4 +85,28 @@ it.each([whole, identity, { ...whole, status: {} }])('any other apply reads noth
   const { run, databases, sent } = await start()
   await run(databases.apply(object, MANAGER))
   expect(sent).toEqual([expect.stringMatching(/^PATCH/)])
+})
+
+it('sends the status as it was at the call', async () => {
+  const { run, databases } = await start({})
+  const object = report('Starting')
+  const applied = databases.apply(object, MANAGER)
+  object.status.phase = 'Changed'
+  expect(await run(applied)).toMatchObject(report('Starting'))
+})
+
+it('has one deadline for the read and the write', async () => {
+  const { databases, before, failure } = await start({})
+  const throttle = () => statusResponse(429, { details: { retryAfterSeconds: 2 } })
+  before(READ, throttle)
+  before(/^PATCH/, throttle)
+  const error = await failure(databases.apply(report('Running'), { ...MANAGER, timeoutMs: 4000 }))
+  expect(error.message).toMatch(/429|Timed out/)
+})
+
+it('accepts a Namespace as kubectl prints it, with and without its empty spec', async () => {
+  const { run, kube } = await start()
+  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' }, status: {} }
+  await run(kube.apply({ ...namespace, spec: {} }, MANAGER))
+  expect(await run(kube.apply(namespace, MANAGER))).toHaveLength(1)
 })

@@ -1,48 +1,63 @@
 // An apply removes the fields that its manager has set before and now omits. A body of only metadata and a status is
 // usually meant for `status.apply()`, and would erase the spec. It is correct for a kind without a spec, though.
 import { rememberDoubt } from '../../failures/write-outcome.ts'
+import { monotonicNow } from '../../lib/clock.ts'
 import { childKeys } from '../../lib/field-set.ts'
+import { parseJson, stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { applyEntry } from '../apply/managed-fields.ts'
-import { isForbidden, isNotFound } from '../kube-error.ts'
+import { KubeError } from '../kube-error.ts'
+import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
+import { withDefaultTimeout } from '../transport/options/default-timeout.ts'
+import { OPTIONAL_READ } from '../transport/request/optional-read.ts'
 import { unsent } from './misplaced-status.ts'
+
+const ACCEPT = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json'
 
 /** The last check of each object's path that has not ended, by session. */
 const running = new WeakMap<object, Map<string, Promise<unknown>>>()
 
-/**
- * Resolves unless such an apply would remove a field. Checks of one object resolve in order, as writes are sent.
- *
- * @param stored the read of the object's metadata
- */
-export function checkKeepsSpec(
-  session: object,
-  path: string,
-  stored: Promise<KubeObject>,
+/** Sends such an apply, unless it would remove a field. Those of one object keep their order, as other writes do. */
+export async function applyOnlyStatus<R>(
+  client: KubeSender,
+  request: KubeRequest,
+  call: CallOptions,
   fieldManager: string,
-): Promise<unknown> {
-  const checks = running.getOrInsertComputed(session, () => new Map())
-  const check = Promise.all([refuseLoss(stored, fieldManager), checks.get(path)])
-  const ended: Promise<unknown> = Promise.allSettled([check, checks.get(path)]).then(
+): Promise<R> {
+  const { path } = request
+  // The caller may change its object during the read.
+  const body = parseJson(stringifyJson(request.body).text)
+  const { clock } = client.session.options
+  const startedAt = monotonicNow(clock)
+  const checks = running.getOrInsertComputed(client.session, () => new Map())
+  const earlier = checks.get(path)
+  const check = Promise.all([refuseLoss(client, path, call, fieldManager), earlier])
+  const ended: Promise<unknown> = Promise.allSettled([check, earlier]).then(
     () => checks.get(path) === ended && checks.delete(path),
   )
   checks.set(path, ended)
-  return check
+  await check
+  const { timeoutMs } = withDefaultTimeout(client, call)
+  const left = timeoutMs ? { timeoutMs: Math.max(1, Math.ceil(startedAt + timeoutMs - monotonicNow(clock))) } : {}
+  return client.request<R>({ ...request, body }, { ...call, ...left })
 }
 
-async function refuseLoss(stored: Promise<KubeObject>, fieldManager: string): Promise<void> {
-  let fields: string[]
+async function refuseLoss(client: KubeSender, path: string, call: CallOptions, fieldManager: string): Promise<void> {
+  let stored: KubeObject
   try {
-    fields = childKeys(applyEntry(await stored, fieldManager)?.fieldsV1 ?? {}).map((key) => key.slice(2))
+    const read = { method: 'GET', path, query: OPTIONAL_READ, accept: ACCEPT }
+    stored = await client.request<KubeObject>(read, { ...call, consistent: true })
   } catch (error) {
-    // A role may allow `patch` without `get`.
-    if (isNotFound(error) || isForbidden(error)) return
+    // The object may be new, and a role or a gateway may allow `patch` without `get`.
+    if (error instanceof KubeError && [403, 404, 405].includes(error.code)) return
     rememberDoubt(error, false)
     throw error
   }
-  const lost = fields.find((field) => field !== 'metadata' && field !== 'status')
+  const lost = childKeys(applyEntry(stored, fieldManager)?.fieldsV1 ?? {}).find(
+    (key) => !/^f:(metadata|status)$/.test(key),
+  )
   if (!lost) return
   throw unsent(
-    `apply: this body has only a status, so it would erase the "${lost}" that the manager "${fieldManager}" has applied. Use status.apply(), or pass the whole object`,
+    `apply: this body has only a status, so it would erase the "${lost.slice(2)}" of the manager "${fieldManager}". Pass the whole object, or use status.apply() if the kind has that subresource. To erase that field, omit the status too`,
   )
 }

@@ -24,6 +24,7 @@ it.each([
   ['Phase shows Failed', 'Phase', nested('Failed'), 'string'],
   ['Status shows Upgrading', 'Status', nested('Upgrading'), 'string'],
   ['Ready shows false', 'Ready', nested(false), 'boolean'],
+  ['Ready shows 0/3', 'Ready', nested('0/3'), 'string'],
   ['Ready is empty', 'Ready', { conditions: [] }, 'string'],
 ])('a custom resource stays pending while its column %s, unless isReady decides', async (text, name, status, type) => {
   const { wait } = await start(name, status, type)
@@ -34,6 +35,7 @@ it.each([
 it.each<[string, Parameters<typeof start>]>([
   ['an unknown word', ['Phase', nested('Serving')]],
   ['a message', ['Status', nested('Applied without an error')]],
+  ['a full count', ['Ready', nested('3/3')]],
   ['an empty count', ['Ready', { conditions: [] }, 'integer']],
   ['an empty cell beside an unconventional status', ['Ready', { endpoint: 'db:5432' }]],
   ['its spec, without a status', ['Phase', undefined, 'string', '.spec.phase']],

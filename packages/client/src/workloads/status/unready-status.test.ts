@@ -25,7 +25,10 @@ it.each([
   { state: 'in_progress' },
   { status: 'CreateFailed' },
   { clusterState: 'error' },
+  { state: 'Not Ready' },
+  { status: 'Failed to reach the primary' },
   { ready: false },
+  { ready: 'False' },
   { readyToUse: false },
   { replicas: 3, availableReplicas: 2 },
 ])('a custom resource with the status %j is progressing', (status) => {
@@ -43,6 +46,9 @@ it.each([
   { state: 'NoErrors' },
   { phase: 'Running', backupStatus: 'Failed' },
   { lastState: 'Failed' },
+  { status: 'Synced 12 objects, 0 errors' },
+  { state: '0 failed' },
+  { replicas: 5, readyReplicas: 2, allocatedReplicas: 3 },
   { ready: 0 },
   { replicas: 3 },
   { conditions: [null, 5], parents: [null, { conditions: 'none' }] },
@@ -57,6 +63,11 @@ it.each([
   { conditions: [...having('Ready=True').conditions, { type: 'Synced', status: 'False', reason: 'ReconcilePaused' }] },
 ])('Ready=True overrules the rest of %j', (status) => {
   expect(stateOf(status)).toBe('ready')
+})
+
+it.each([{ suspend: true }, { replicas: 0 }])('expects a part to be unready with the spec %j', (spec) => {
+  const object = { apiVersion: 'example.com/v1', kind: 'Thing', spec, status: having('WorkersReady=False') }
+  expect(readinessOf(object).state).toBe('unknown')
 })
 
 it('has no such signs for a built-in kind', () => {

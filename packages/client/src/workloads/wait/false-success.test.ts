@@ -6,6 +6,7 @@ import { type KubeObject, restartRollout, waitForManifests } from '../../index.t
 const MANAGER = { fieldManager: 'deploy' }
 const LIMITS = { timeoutMs: 60_000 }
 const shop = (image: string, container: object = {}) => deployment('shop', image, {}, { name: 'web', ...container })
+const from = (name: string) => ({ configMapRef: { name, optional: true } })
 const inPod = (spec: object) => ({ spec: { template: { spec } } })
 
 describe("a wait for an apply's result", () => {
@@ -81,6 +82,7 @@ describe("a wait for an apply's result", () => {
     ['succeeds', 'adds a node label', { nodeSelector: { 'kubernetes.io/arch': 'amd64' } }],
     ['rejects', 'replaces a toleration', { tolerations: [{ key: 'gpu', operator: 'Exists' }] }],
     ['rejects', 'replaces a node label', { nodeSelector: { 'kubernetes.io/os': 'windows' } }],
+    ['rejects', 'restores a ConfigMap', { containers: [{ name: 'web', envFrom: [from('a'), from('b')] }] }],
     ['rejects', 'adds an argument', { containers: [{ name: 'web', args: ['-v', '-x'] }] }],
   ])('%s if another manager %s', async (outcome, _, change) => {
     const { kube, run, deployments } = await startSimulatedCluster()
@@ -88,7 +90,7 @@ describe("a wait for an apply's result", () => {
       tolerations: [{ key: 'spot', operator: 'Exists' }],
       nodeSelector: { 'kubernetes.io/os': 'linux' },
     }
-    const placed = shop('shop:1', { args: ['-v'] })
+    const placed = shop('shop:1', { args: ['-v'], envFrom: [from('a')] })
     Object.assign((placed.spec as { template: { spec: object } }).template.spec, placement)
     const applied = await run(kube.apply(placed, MANAGER))
     await run(deployments.patch('shop', inPod(change), 'strategic', { fieldManager: 'queue' }))

@@ -36,7 +36,12 @@ export function replacedField(applied: KubeObject, stored: KubeObject): string |
     childKeys(fieldsAt(all, path)!).length === 0 &&
     // A vertical autoscaler may overwrite the requests and limits.
     !(path.includes('f:resources') && fieldsAt(others, path)) &&
-    !(fieldsAt(others, path) && isExtended(writtenValueAt(applied, path), writtenValueAt(stored, path))) &&
+    // A further `envFrom` may be a rollback to a ConfigMap that the caller is about to prune.
+    !(
+      fieldsAt(others, path) &&
+      !path.includes('f:envFrom') &&
+      isExtended(writtenValueAt(applied, path), writtenValueAt(stored, path))
+    ) &&
     !isEqualJson(writtenValueAt(applied, path), writtenValueAt(stored, path))
   const path = findLeaf(fieldsAt(owned, TEMPLATE)!, hasChanged, TEMPLATE)
   return path?.map((key) => key.slice(2)).join('.')
