@@ -28,7 +28,7 @@ export async function compareFields(pair: Pair, rules: Rules, only: string): Pro
   }
 }
 
-interface Try {
+interface Mutation {
   readonly field: Field
   readonly value: unknown
 }
@@ -39,7 +39,7 @@ async function compareChanges(
   rules: Rules,
   collection: string,
   object: JsonObject,
-  tries: readonly Try[],
+  tries: readonly Mutation[],
 ): Promise<void> {
   const created = await pair.send({ method: 'POST', path: collection, body: object })
   rules.add(`${collection} create`, created)

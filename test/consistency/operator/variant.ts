@@ -19,7 +19,7 @@ function block(subject: string): void {
 }
 
 /**
- * Blocks the process, and returns a client for the next write. That write must start before the overdue timers report
+ * Blocks the process, and returns a client for the next write. That write must start before the expired timers report
  * the lost Lease. The client therefore uses the global `fetch`: a client from `connect()` yields to the event loop
  * before each request, which would let the timers fire.
  */
@@ -31,7 +31,7 @@ async function blockBeforeWrite({ session }: KubeClient, key: string): Promise<K
   // Await a file operation, so that the block happens in the event loop's I/O phase, while the connection is idle.
   await access('.')
   block(key)
-  // If the write is sent, an overdue timer would abort it at once. Block for a second, so that the server can store it.
+  // If the write is sent, an expired timer would abort it at once. Block for a second, so that the server can store it.
   setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000))
   return kube
 }

@@ -80,8 +80,8 @@ function canWait(
     ms + retryAfterMs > MAX_WAIT_MS ||
     Math.max(endedMs + noiseMs, ms + 1.5 * retryAfterMs) + reserveMs > timeoutOf(pair)
   // Each write raises the pin, so the current pin cannot have been missed for longer than this.
-  const mayBeOverdue = pair.sinceWriteMs + ms > MAX_WAIT_MS
-  return !isOutOfTime && !mayBeOverdue && !(status === 504 && !retryAfterMs)
+  const mayBeExpired = pair.sinceWriteMs + ms > MAX_WAIT_MS
+  return !isOutOfTime && !mayBeExpired && !(status === 504 && !retryAfterMs)
 }
 
 function isLate({ condition, step, program, session, exchanges, hasIdleCaches }: Pair, noiseMs: number): boolean {

@@ -175,7 +175,7 @@ it.each([
   ['another resource', '/api/v1/namespaces/default/secrets', '{}'],
   ['another body', PODS, '{"a":1}'],
 ])("retries and records a transport's own request for %s", async (_, path, body) => {
-  // The instant clock would make the outer write look overdue, and the session would hold back the inner one's retry.
+  // The instant clock would make the outer write look late, and the session would hold back the inner one's retry.
   const session = instantSession({ waitForServerMs: 0 })
   const transport: typeof fetch = async (url, init) => {
     await session.fetch(server.url + path, { method: 'POST', body })

@@ -1,5 +1,5 @@
 import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
-import { patienceMs } from './time-options.ts'
+import { toleranceMs } from './time-options.ts'
 import { type Outcome, retryAfterOf } from './classify.ts'
 import { START_UP_MS } from './start-up.ts'
 
@@ -89,8 +89,8 @@ export class Backoff {
       this.#outageSince = now
       this.#longDelays = 0
     }
-    const isLasting = now - this.#outageSince >= waitForServerMs
-    return doubled({ initialMs: OUTAGE_MAX_MS, maxMs: Infinity }, isLasting ? ++this.#longDelays : 0)
+    const isLongOutage = now - this.#outageSince >= waitForServerMs
+    return doubled({ initialMs: OUTAGE_MAX_MS, maxMs: Infinity }, isLongOutage ? ++this.#longDelays : 0)
   }
 }
 
@@ -117,7 +117,7 @@ export class BriefFailures {
     const now = monotonicNow(clock)
     const isRetryRequested = kind === 'throttled' || retryAfterMs !== undefined
     const limitMs = Math.min(
-      patienceMs(this.#settings),
+      toleranceMs(this.#settings),
       isRetryRequested ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0,
     )
     const leftMs = (this.#since ??= now) + limitMs - now

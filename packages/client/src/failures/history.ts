@@ -27,12 +27,12 @@ export function partsOf(result: unknown): object[] {
 }
 
 /** Attaches a history of attempts to a response or an error. */
-export function rememberTries(result: unknown, tries: readonly Try[] | undefined): void {
+export function rememberAttempts(result: unknown, tries: readonly Try[] | undefined): void {
   if (tries) for (const part of partsOf(result)) histories.set(part, tries)
 }
 
 /** Returns the attempt history of a call that is being aborted, or `undefined` if no attempt has failed yet. */
-export function triesAtAbort(tries: readonly Try[], isInFlight: boolean, resourceVersion = ''): Try[] | undefined {
+export function attemptsAtAbort(tries: readonly Try[], isInFlight: boolean, resourceVersion = ''): Try[] | undefined {
   if (tries.length === 0) return undefined
   return isInFlight ? [...tries, { resourceVersion, status: 0, outcome: 'failed', waitedMs: 0 }] : [...tries]
 }

@@ -3,7 +3,7 @@
 /** kube-apiserver ends a request after this time. */
 export const REQUEST_MS = 60_000
 /** Unless `maxWaitMs` is set, a failure other than throttling or an outage is tolerated for this long. */
-const PATIENCE_MS = 30_000
+const TOLERANCE_MS = 30_000
 
 export type LimitName = 'timeoutMs' | 'maxWaitMs' | 'waitForServerMs'
 
@@ -24,6 +24,6 @@ export function serverWaitMs({ waitForServerMs = 0, maxWaitMs = Infinity }: Time
 }
 
 /** How long a pin, a stream or the usual retries of a 5xx tolerate a failure. */
-export function patienceMs({ maxWaitMs }: TimeOptions): number {
-  return maxWaitMs ?? PATIENCE_MS
+export function toleranceMs({ maxWaitMs }: TimeOptions): number {
+  return maxWaitMs ?? TOLERANCE_MS
 }

@@ -1,7 +1,7 @@
 // Remembers, for the error of each failed write, whether the write may have taken effect.
 import { sharedState } from '../lib/shared-state.ts'
 import { fieldsOf } from '../lib/thrown.ts'
-import { partsOf, rememberTries, triesOf } from './history.ts'
+import { partsOf, rememberAttempts, triesOf } from './history.ts'
 
 const doubts = /* @__PURE__ */ sharedState('writeDoubts', () => new WeakMap<object, boolean>())
 
@@ -22,7 +22,7 @@ export function doubtOf(result: unknown): boolean | undefined {
 
 /** Makes `triesOf` and `mayHaveBeenApplied` treat a copied response or error like its original. */
 export function inheritHistory(copy: unknown, original: unknown): void {
-  rememberTries(copy, triesOf(original))
+  rememberAttempts(copy, triesOf(original))
   rememberDoubt(copy, doubtOf(original))
 }
 

@@ -22,16 +22,16 @@ const checks = sharedState('termChecks', () => new Set<() => void>())
 /**
  * Registers a running term of leadership. Returns a function that removes it.
  *
- * @param endIfOverdue aborts the term's signal synchronously, if its deadline has passed
+ * @param endIfExpired aborts the term's signal synchronously, if its deadline has passed
  */
-export function registerTerm(endIfOverdue: () => void): () => void {
-  checks.add(endIfOverdue)
-  return () => void checks.delete(endIfOverdue)
+export function registerTerm(endIfExpired: () => void): () => void {
+  checks.add(endIfExpired)
+  return () => void checks.delete(endIfExpired)
 }
 
 /** Ends every expired leadership term, then throws if `signal` has aborted. Call it just before sending a write. */
 export function checkTerms(signal: AbortSignal | null | undefined): void {
   if (!signal || checks.size === 0) return
-  for (const endIfOverdue of checks) endIfOverdue()
+  for (const endIfExpired of checks) endIfExpired()
   if (signal.aborted) throw signal.reason
 }

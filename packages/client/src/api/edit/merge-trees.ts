@@ -18,7 +18,7 @@ interface Sides<T> {
   readonly theirs: T
 }
 
-interface Place {
+interface MergePosition {
   readonly path: Path
   /** The value is a list's item, so the path ends with its name rather than with a field. */
   readonly isItem: boolean
@@ -36,7 +36,7 @@ export function mergeTrees(sides: Sides<Members>): { readonly merged: Members; r
   return { merged: mergeMembers(sides, { path: [], isItem: false, conflicts }), conflicts }
 }
 
-function merge(sides: Sides<Value>, place: Place): Value {
+function merge(sides: Sides<Value>, place: MergePosition): Value {
   const { base, mine, theirs } = sides
   if (isSame(base, mine) || isSame(mine, theirs)) return theirs
 
@@ -57,7 +57,7 @@ function merge(sides: Sides<Value>, place: Place): Value {
 }
 
 /** Merges each member by itself. The result has their members in their order, and then the user's new ones. */
-function mergeMembers({ base, mine, theirs }: Sides<Members>, place: Place, areItems = false): Members {
+function mergeMembers({ base, mine, theirs }: Sides<Members>, place: MergePosition, areItems = false): Members {
   const merged: Members = new Map()
   for (const key of new Set([...theirs.keys(), ...mine.keys()])) {
     const inner = { path: [...place.path, key], isItem: areItems, conflicts: place.conflicts }
@@ -67,7 +67,7 @@ function mergeMembers({ base, mine, theirs }: Sides<Members>, place: Place, areI
   return merged
 }
 
-function mergeMap(sides: Sides<Members>, place: Place): Members {
+function mergeMap(sides: Sides<Members>, place: MergePosition): Members {
   const { base, mine, theirs } = sides
   const areIndependent = isField(place, INDEPENDENT_MAPS) || isField(place, ['metadata'])
   // Both sides have replaced one member with different ones, such as the source of a volume.
@@ -76,7 +76,7 @@ function mergeMap(sides: Sides<Members>, place: Place): Members {
   return mergeMembers(sides, place)
 }
 
-function mergeList(sides: Sides<Members>, place: Place): Tree[] {
+function mergeList(sides: Sides<Members>, place: MergePosition): Tree[] {
   const merged = mergeMembers(sides, place, true)
   const kept = (side: Members): string[] => [...side.keys()].filter((name) => merged.has(name))
   const { names, isAgreed } = mergeOrder(kept(sides.base), kept(sides.mine), kept(sides.theirs))
@@ -90,21 +90,21 @@ function mergeList(sides: Sides<Members>, place: Place): Tree[] {
  * Both sides have created this map, so a blend of the two would be neither's. If theirs only has further fields, it may
  * be the user's own with the server's defaults, after a lost response.
  */
-function mergeCreated(mine: Members, theirs: Members, place: Place): Members {
+function mergeCreated(mine: Members, theirs: Members, place: MergePosition): Members {
   const merged = mergeMembers({ base: new Map(), mine, theirs }, unreported(place))
   if (!isSame(merged, theirs)) place.conflicts.push(place.path)
   return merged
 }
 
 /** Returns what the user has set in a map that they have removed, or `undefined` if the user only removed parts too. */
-function changesOfRemoved(base: Members, mine: Members, place: Place): Members | undefined {
+function changesOfRemoved(base: Members, mine: Members, place: MergePosition): Members | undefined {
   const name: Members = new Map(place.isItem ? [['name', mine.get('name')!]] : [])
   const changes = mergeMembers({ base, mine, theirs: name }, unreported(place))
   return changes.size > name.size || isSame(changes, mine) ? changes : undefined
 }
 
 /** Returns a list that is in conflict as a whole. If a side has another type, such as a mask, it counts as missing. */
-function changesOfList({ base, mine, theirs }: Sides<Value>, place: Place): Value {
+function changesOfList({ base, mine, theirs }: Sides<Value>, place: MergePosition): Value {
   const [baseList, theirList] = [base, theirs].map((side) => (Array.isArray(side) ? side : undefined))
   if (baseList === base && theirList === theirs) return mine
   return merge({ base: baseList, mine, theirs: theirList }, unreported(place)) ?? theirs
@@ -155,7 +155,7 @@ function entriesOf(map: Value): Members | undefined {
 }
 
 /** Returns a list's items by their unique names. Any other list, such as `args` or `tolerations`, is one value. */
-function itemsOf(list: Value, place: Place): Members | undefined {
+function itemsOf(list: Value, place: MergePosition): Members | undefined {
   // The server omits empty lists.
   if (isUnset(list)) return new Map()
   if (!Array.isArray(list)) return undefined
@@ -172,15 +172,15 @@ function isEmpty(value: Value): boolean {
   return isUnset(value) || (Array.isArray(value) && value.length === 0) || (isMap(value) && value.size === 0)
 }
 
-function isField({ path, isItem }: Place, names: readonly string[]): boolean {
+function isField({ path, isItem }: MergePosition, names: readonly string[]): boolean {
   return !isItem && names.includes(path.at(-1)!)
 }
 
-function isFinalizers(place: Place): boolean {
+function isFinalizers(place: MergePosition): boolean {
   return isField(place, ['finalizers']) && place.path.at(-2) === 'metadata'
 }
 
 /** For the parts of a value that is in conflict as a whole. */
-function unreported(place: Place): Place {
+function unreported(place: MergePosition): MergePosition {
   return { ...place, conflicts: [] }
 }

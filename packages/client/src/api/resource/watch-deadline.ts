@@ -9,7 +9,7 @@ const GRACE_MS = 5000
 const ATTEMPT_EVENTS = ['try', 'retry', 'wait'] as const
 
 /** Thrown if a watch stays open and silent past its `timeoutSeconds`, which suggests a stuck proxy. */
-export class WatchOverdue extends Error {}
+export class WatchTimeout extends Error {}
 
 /** Enforces a watch's `timeoutSeconds` in the client. A slow consumer still receives the events that have arrived. */
 export class WatchDeadline {
@@ -23,7 +23,7 @@ export class WatchDeadline {
   }
 
   /**
-   * Awaits `pending`, but rejects with a {@link WatchOverdue} at the deadline. Call it first to await the response, and
+   * Awaits `pending`, but rejects with a {@link WatchTimeout} at the deadline. Call it first to await the response, and
    * then for each read of events.
    */
   readonly limit = async <T>(pending: Promise<T>): Promise<T> => {
@@ -32,10 +32,10 @@ export class WatchDeadline {
     const timeoutMs = this.#timeoutSeconds * 1000
     let cancelTimer: (() => void) | undefined
     let expireAfter!: (ms: number) => void
-    const overdue = new Promise<never>((_, reject) => {
+    const timedOut = new Promise<never>((_, reject) => {
       // Wait two event loop turns before failing, so that events that have already arrived are read first. The timer
       // can fire ahead of them if the event loop was blocked or a fake clock jumped.
-      const expire = (): void => nextTask(() => nextTask(() => reject(new WatchOverdue())))
+      const expire = (): void => nextTask(() => nextTask(() => reject(new WatchTimeout())))
       expireAfter = (ms): void => {
         cancelTimer?.()
         cancelTimer = startWatchdog(clock, expire, ms)
@@ -55,7 +55,7 @@ export class WatchDeadline {
     if (this.#endsAt === undefined) for (const event of ATTEMPT_EVENTS) session.on(event, onAttempt)
     else expireAfter(Math.max(this.#endsAt - monotonicNow(clock), 0) + GRACE_MS)
     try {
-      return await Promise.race([pending, overdue])
+      return await Promise.race([pending, timedOut])
     } finally {
       cancelTimer?.()
       for (const event of ATTEMPT_EVENTS) session.off(event, onAttempt)

@@ -19,7 +19,7 @@ interface Exclusion {
  * resolves, because no event may ever come. Yet an event for an older, matching version may still be in flight.
  *
  * If such an event arrives, the store hides the object until the watch delivers its removal. Reads of the object
- * wait for the removal, unless they began before the session learned of the change. If the removal is overdue, the
+ * wait for the removal, unless they began before the session learned of the change. If the removal is late, the
  * exclusion was wrong, and the informer reloads.
  */
 export class Exclusions {

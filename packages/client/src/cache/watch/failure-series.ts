@@ -38,7 +38,7 @@ export class FailureSeries {
       case 'closed':
         return this.#onWatchEnded(event.isRoutine)
       case 'failed':
-        return this.#onFailed(event.error, event.isLasting)
+        return this.#onFailed(event.error, event.isPersistent)
     }
   }
 
@@ -69,7 +69,7 @@ export class FailureSeries {
     const hasTimedOut = !this.#opened && fieldsOf(error).name === 'TimeoutError'
     this.#onWatchEnded(false)
     this.#openMs = 0
-    const isLasting = ++this.#count >= WARN_AFTER_FAILURES || isOld || isPermanent(error)
-    this.#problem = hasTimedOut ? 'timeout' : isLasting ? 'error' : undefined
+    const isPersistent = ++this.#count >= WARN_AFTER_FAILURES || isOld || isPermanent(error)
+    this.#problem = hasTimedOut ? 'timeout' : isPersistent ? 'error' : undefined
   }
 }

@@ -37,7 +37,7 @@ describe('the request after each trigger, in the states watch-list, list, relist
     ['an empty watch', EMPTY, UNCHANGED],
     ['a rewind', { kind: 'rewound' }, ['watch-list', 'watch-list', 'watch-list', 'watch-list']],
     ['a resync', { kind: 'resync' }, ['watch-list', 'list', 'relist 5', 'relist 9']],
-    ['an overdue event', { kind: 'overdue' }, ['watch-list', 'list', 'relist 5', 'relist']],
+    ['a late event', { kind: 'late-event' }, ['watch-list', 'list', 'relist 5', 'relist']],
     ['a lagging watch', { kind: 'lagging' }, UNCHANGED],
     ['a short pause', { kind: 'paused', ms: 299_999 }, UNCHANGED],
     ['a long pause', { kind: 'paused', ms: 300_000 }, ['watch-list', 'list', 'relist 5', 'relist']],

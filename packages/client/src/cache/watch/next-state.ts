@@ -41,8 +41,8 @@ export interface ReflectorState {
 export type Interruption =
   /** The informer's `resyncMs` has passed. */
   | { readonly kind: 'resync' }
-  /** The watch has not delivered an expected event. `WatchRepair` decides when that is overdue. */
-  | { readonly kind: 'overdue' }
+  /** The watch has not delivered an expected event. `WatchRepair` decides when that is late. */
+  | { readonly kind: 'late-event' }
   /** The process was paused, which may have broken the connection. */
   | { readonly kind: 'paused'; readonly ms: number }
   /** The watch lags, and a new one may reach a healthier server. */
@@ -104,7 +104,7 @@ function afterInterruption(state: ReflectorState, interruption: Interruption, st
   switch (interruption.kind) {
     case 'resync':
       return relist(state, storeVersion)
-    case 'overdue':
+    case 'late-event':
       return relist(state, MOST_RECENT)
     case 'paused':
       return interruption.ms >= HISTORY_MS ? relist(state, MOST_RECENT) : state

@@ -454,7 +454,7 @@ it.each(['its session', 'its own probe'])(
   },
 )
 
-it('does not reload for an overdue write while it is backing off', async () => {
+it('does not reload for a late write while it is backing off', async () => {
   const server = manualServer()
   const { informer } = await server.follow()
   await server.write(item('a', 11))

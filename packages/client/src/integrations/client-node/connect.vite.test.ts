@@ -528,10 +528,10 @@ it.each([
 
 it('does not send a write whose term has ended while its credentials loaded', async () => {
   const term = new AbortController()
-  let isOverdue = false
-  onTestFinished(registerTerm(() => isOverdue && term.abort(new Error('lost'))))
+  let isExpired = false
+  onTestFinished(registerTerm(() => isExpired && term.abort(new Error('lost'))))
   const token = () => {
-    isOverdue = true
+    isExpired = true
     return 't'
   }
   const kube = connect({ server: tls.url, ca: serving.cert, token })

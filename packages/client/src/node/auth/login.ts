@@ -16,17 +16,17 @@ export class Login<Result> {
   /** The signal of each open client, and the function that removes its listener. */
   readonly #clients = new Map<AbortSignal, () => void>()
   #isAbandoned = false
-  #isOverdue = false
+  #isSlow = false
 
   /** @param run receives a signal that aborts if the login is ended */
   constructor(run: (ended: AbortSignal) => Promise<Result>, minMs: number) {
     const { ended } = this
-    const onOverdue = (): void => {
-      this.#isOverdue = true
+    const onSlow = (): void => {
+      this.#isSlow = true
       this.#endIfDue()
     }
     // A plugin runs in real time, whatever the session's clock.
-    const cancelTimer = startWatchdog(systemClock, onOverdue, minMs)
+    const cancelTimer = startWatchdog(systemClock, onSlow, minMs)
     this.result = abortable(run(ended), ended).finally(() => {
       cancelTimer()
       for (const removeListener of this.#clients.values()) removeListener()
@@ -49,6 +49,6 @@ export class Login<Result> {
   }
 
   #endIfDue(): void {
-    if (this.#isAbandoned && this.#isOverdue) this.#controller.abort()
+    if (this.#isAbandoned && this.#isSlow) this.#controller.abort()
   }
 }

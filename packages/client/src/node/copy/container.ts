@@ -122,13 +122,13 @@ export async function runCopy(
 
 /** Limits the wait for an aborted transfer. A file system call cannot be aborted, and may hang on a network mount. */
 async function withCleanupLimit<T>(transfer: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
-  const overdue = new AbortController()
+  const cleanupTimeout = new AbortController()
   let cancelTimer: (() => void) | undefined
   const removeAbortListener = onAbort(signal, () => {
-    cancelTimer = startTimer(networkClock, () => overdue.abort(signal?.reason), CLEANUP_MS)
+    cancelTimer = startTimer(networkClock, () => cleanupTimeout.abort(signal?.reason), CLEANUP_MS)
   })
   try {
-    return await abortable(transfer, overdue.signal)
+    return await abortable(transfer, cleanupTimeout.signal)
   } finally {
     removeAbortListener()
     cancelTimer?.()

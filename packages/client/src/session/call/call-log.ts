@@ -68,7 +68,7 @@ export class CallLog {
   readonly #time: CallTime
   readonly #startedAt: number
   /** Unlike `tries`, this omits the other requests of an outer retry loop. */
-  readonly #ownTries: Try[] = []
+  readonly #ownAttempts: Try[] = []
   /** Whether a `try` or a `wait` still lacks its `end`. */
   #owesEnd = false
   /** The latest call's result. It is undefined while that call runs. */
@@ -175,7 +175,7 @@ export class CallLog {
     this.#outcome = reason === outcome.kind ? outcome : { ...(classification.isThrottled && outcome), kind: reason }
     this.hasOpenAttempt = false
     this.tries.push({ resourceVersion: plan?.resourceVersion ?? '', status, outcome: reason, waitedMs })
-    this.#ownTries.push(this.tries.at(-1)!)
+    this.#ownAttempts.push(this.tries.at(-1)!)
     // An outer loop can find a failure after the call has succeeded, such as a truncated body.
     this.#result &&= 'failed'
     this.#owesEnd ||= step.action === 'wait'
@@ -183,11 +183,11 @@ export class CallLog {
     if ('ms' in step) events.emit(step.action === 'wait' ? 'wait' : 'unpin', { ...event, reason, delayMs: waitedMs })
   }
 
-  /** @param isStep suppresses the `give-up` event, because the call is part of an operation that continues */
-  gaveUp(reason: GiveUpReason, isStep: boolean, limits: Record<'outage' | 'other', LimitName>): void {
+  /** @param isPartOfOperation suppresses the `give-up` event, because the call is part of an operation that continues */
+  gaveUp(reason: GiveUpReason, isPartOfOperation: boolean, limits: Record<'outage' | 'other', LimitName>): void {
     const { tries } = this
     this.giveUpReason = reason
-    if (isStep) return
+    if (isPartOfOperation) return
     const event = { request: this.request, attempt: tries.length, outcome: this.#outcome!, tries, reason }
     const isOutage = event.outcome.kind === 'unavailable' || event.outcome.kind === 'failed'
     exhaustedLimits.set(event, isOutage ? limits.outage : limits.other)
@@ -200,7 +200,7 @@ export class CallLog {
     if (this.isRetained || !this.#owesEnd) return
     this.#owesEnd = false
     const durationMs = this.#time.now - this.#startedAt
-    const event = { request: this.request, result, durationMs, attempts: this.#attempt, tries: this.#ownTries }
+    const event = { request: this.request, result, durationMs, attempts: this.#attempt, tries: this.#ownAttempts }
     this.#outputs.events.emit('end', event)
   }
 

@@ -4,7 +4,7 @@ import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { AttemptResponse, Outcome } from '../../failures/classify.ts'
 import type { NextStep } from '../retry/decide.ts'
-import { patienceMs } from '../../failures/time-options.ts'
+import { toleranceMs } from '../../failures/time-options.ts'
 import type { AdapterResponse } from '../exchange.ts'
 import type { Try } from '../../failures/history.ts'
 import type { RequestOptions } from '../options.ts'
@@ -46,7 +46,7 @@ export class RetriedRequest {
   get named(): NamedVersion<AdapterResponse> | undefined {
     const { clock } = this.#settings
     const named = this.#failed?.consistentRetry?.named
-    return named && elapsedMs(named.receivedAt, instantNow(clock)) <= patienceMs(this.#settings) ? named : undefined
+    return named && elapsedMs(named.receivedAt, instantNow(clock)) <= toleranceMs(this.#settings) ? named : undefined
   }
 
   /** Registers a call, and returns its log. That is the existing log if the call repeats the failed request. */

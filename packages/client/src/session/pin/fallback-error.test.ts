@@ -67,7 +67,7 @@ describe.each(['get', 'list'] as const)("with fallback: 'error', a %s", (verb) =
     cluster.expectOnlyPinnedReads()
   })
 
-  it('fails at its first 504 once the pin is overdue', async () => {
+  it('fails at its first 504 once the pin is expired', async () => {
     const cluster = await start(FROZEN)
     await cluster.timed(cluster[verb]())
     await cluster.clock.step(5000)

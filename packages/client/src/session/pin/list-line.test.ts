@@ -371,7 +371,7 @@ describe('under a frozen cache', () => {
   it.each([
     ['maxWaitMs', {}, 27_000, 33_000],
     ['a timeout', { timeoutMs: 20_000 }, 11_000, 13_000],
-    ['an overdue pin', { startMs: 20_000, writes: false }, 13_000, 17_000],
+    ['an expired pin', { startMs: 20_000, writes: false }, 13_000, 17_000],
   ])('every list drops its pin in time for %s', async (_, options, earliestMs, latestMs) => {
     const times = await dropTimes(options)
     expect(Math.min(...times)).toBeGreaterThanOrEqual(earliestMs)

@@ -10,7 +10,7 @@ import {
   type TimeOptions,
   defaultTimeoutMs,
   longestWaitMs,
-  patienceMs,
+  toleranceMs,
   serverWaitMs,
 } from '../../failures/time-options.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
@@ -69,7 +69,7 @@ export class CallTime {
       // Only this kind of deadline is hidden from the signal.
       timeoutMs: deadline?.interrupts === 'attempts' ? this.#deadlineMs : signalMs,
       maxWaitMs: Math.max(maxWaitMs, forMs),
-      failureMs: Math.max(Math.min(outageStartMs + patienceMs(this.#options), maxWaitMs), forMs),
+      failureMs: Math.max(Math.min(outageStartMs + toleranceMs(this.#options), maxWaitMs), forMs),
       // If the timeout is no longer than the wait for the server, keep waiting until it aborts the call.
       waitForServerMs: signalMs > 0 && serverMs >= signalMs ? Infinity : Math.max(outageEndMs, forMs),
     }

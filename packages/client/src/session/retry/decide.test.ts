@@ -26,7 +26,7 @@ const paced = (ms: number) => ({ action: 'wait', ms, pacing: 'resource' }) as co
 const BACKOFF = { action: 'wait', ms: 500, pacing: 'retry-budget' } as const
 
 it.each<[string, AttemptResponse, Situation, Decision]>([
-  ['an overdue call gives up first of all', throttled(1), { isOverdue: true, isOwnFault: true }, { step: OUT_OF_TIME }],
+  ['an expired call gives up first of all', throttled(1), { isExpired: true, isOwnFault: true }, { step: OUT_OF_TIME }],
   [
     "the session's own fault is repaired at once, even without time",
     forbidden,

@@ -44,7 +44,7 @@ export interface OperationRules {
 /** What a call knows about its failed request. */
 export interface FailedRequest extends RequestState, OperationRules {
   /** The call's time is over, so its request must no longer be sent. */
-  readonly isOverdue?: boolean | undefined
+  readonly isExpired?: boolean | undefined
   /** The session's own version or header may have caused the failure, and the next attempt omits it. */
   readonly isOwnFault?: boolean | undefined
   /** This is the first attempt of a read to reach its transport's timeout, so its connection may be dead. */
@@ -72,7 +72,7 @@ const OUT_OF_TIME: Step = { action: 'give-up', reason: 'deadline' }
 const NO_TOKEN: Step = { action: 'give-up', reason: 'retry-budget' }
 
 export function decide(failed: AttemptResponse, given: FailedRequest, server: ServerState, timing: Timing): Decision {
-  if (given.isOverdue) return { step: OUT_OF_TIME }
+  if (given.isExpired) return { step: OUT_OF_TIME }
   if (given.isOwnFault) return { step: { action: 'wait', ms: 0 } }
   if (given.retriesOnlyAfter429 && !server.hasThrottled) return { step: { action: 'surface' } }
 

@@ -5,7 +5,7 @@
 //    ▲                                                                                         │
 //    └────────────── storage responds to a request that was sent after any failure ────────────┘
 //
-// No timer watches for overdue requests. `isUp` looks for them when a write is about to be sent.
+// No timer watches for late requests. `isUp` looks for them when a write is about to be sent.
 import type { Clock } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { ProbeQueue } from './probe-queue.ts'
@@ -47,7 +47,7 @@ export class OutageDetector {
   }
 
   /**
-   * Whether an outage is suspected only because a request is overdue or has timed out. Any response from storage ends
+   * Whether an outage is suspected only because a request is late or has timed out. Any response from storage ends
    * that suspicion.
    */
   isUnconfirmed(now: number): boolean {
@@ -64,7 +64,7 @@ export class OutageDetector {
     return (this.#probes ??= new ProbeQueue(clock, ROUND_MS))
   }
 
-  /** Returns the time since the countdown began, or since the oldest pending request became overdue if that is more recent. */
+  /** Returns the time since the countdown began, or since the oldest pending request became late if that is more recent. */
   untriedMs(now: number): number {
     const [oldest] = this.#unanswered
     return now - Math.max(this.#triedAt, (oldest?.at ?? -Infinity) + SILENCE_MS)
@@ -112,7 +112,7 @@ export class OutageDetector {
     if (this.#failure === 0) this.#lastError = undefined
     this.#hasTimedOut = false
     this.#answeredAt = now
-    // Stop tracking requests that are already overdue. Otherwise, they would mark the server as down again after
+    // Stop tracking requests that are already late. Otherwise, they would mark the server as down again after
     // `SILENCE_MS`.
     for (const other of this.#unanswered) {
       if (now - other.at < SILENCE_MS) break

@@ -11,7 +11,7 @@ const INITIAL_LIMIT = 4
 const GROWTH_INTERVAL_MS = 1000
 
 /** The permission to send one attempt. */
-export interface Place {
+export interface WritePermit {
   /** Call this exactly once, with the attempt's result if it has one. */
   release(result?: AttemptResponse): void
 }
@@ -19,7 +19,7 @@ export interface Place {
 interface Waiter {
   /** The write's own `maxConcurrentWrites`. Sessions that share a limit can have different values. */
   readonly max: number
-  admit(place: Place): void
+  admit(place: WritePermit): void
 }
 
 export class WriteLimit {
@@ -39,12 +39,12 @@ export class WriteLimit {
   }
 
   /** Returns a place if the write need not wait. */
-  tryAcquire(max: number): Place | undefined {
+  tryAcquire(max: number): WritePermit | undefined {
     return !this.#next && this.#hasRoom(max) ? this.#occupy() : undefined
   }
 
   /** Waits for a place. Rejects when `signal` aborts. */
-  acquire(max: number, goesFirst: boolean, signal: AbortSignal | undefined): Promise<Place> {
+  acquire(max: number, goesFirst: boolean, signal: AbortSignal | undefined): Promise<WritePermit> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted()
       const queue = goesFirst ? this.#retries : this.#firstAttempts
@@ -79,7 +79,7 @@ export class WriteLimit {
     return this.#inFlight < Math.min(this.#limit, max)
   }
 
-  #occupy(): Place {
+  #occupy(): WritePermit {
     const cutsBefore = this.#cuts
     this.#inFlight++
     return {

@@ -33,10 +33,10 @@ export function obstacleMonitor<T extends KubeObject>(
 
   const warn = (message: string): void => logWarning(session, 'blocked wait', message)
   const check = async (): Promise<string | undefined> => {
-    const overdue = await searches.examineAll(!onCauses)
+    const warnable = await searches.examineAll(!onCauses)
     if (ended.aborted) return undefined
     if (onCauses) return void onCauses()
-    const blocked = targets.find((target) => overdue.includes(target) && target.obstacle.cause)
+    const blocked = targets.find((target) => warnable.includes(target) && target.obstacle.cause)
     if (blocked) return blockedWarning(blocked)
     const now = monotonicNow(clock)
     const pending = warnsIfPending ? targets.filter(({ obstacle }) => obstacle.pendingMs(now) >= PENDING_MS) : []

@@ -50,7 +50,7 @@ export class ObstacleSearches<T extends KubeObject> {
     const turns = this.#turns
     const [number, now] = [++this.#checks, monotonicNow(this.#session.options.clock)]
     // An object that is about to warn goes first, and then the one that has waited longest for its turn.
-    const isDue = ({ obstacle }: TrackedObject<T>): number => Number(willWarn && obstacle.verdicts.isOverdue(now))
+    const isDue = ({ obstacle }: TrackedObject<T>): number => Number(willWarn && obstacle.verdicts.needsWarning(now))
     const pending = this.#targets
       .filter(({ obstacle }) => obstacle.object)
       .sort((a, b) => isDue(b) - isDue(a) || (turns.get(a) ?? 0) - (turns.get(b) ?? 0))
@@ -64,9 +64,9 @@ export class ObstacleSearches<T extends KubeObject> {
         return !wasRefused
       }
       const lists = { ...this.#namespaces.get(target.resource.namespace)!, shared, maySend }
-      const isOverdue = await inTurn(this.#session, () => examine(target, this.#ended, lists))
+      const needsWarning = await inTurn(this.#session, () => examine(target, this.#ended, lists))
       if (!wasRefused) turns.set(target, number)
-      return isOverdue ? [target] : []
+      return needsWarning ? [target] : []
     })
     return (await Promise.all(results)).flat()
   }
@@ -97,7 +97,7 @@ async function examine<T extends KubeObject>(
     readEvents,
   })
   verdicts.record(object, verdict, now)
-  return !!verdict.obstacle && verdicts.isOverdue(verdict.obstacle.isOnlyInEvents ? scannedAt : now)
+  return !!verdict.obstacle && verdicts.needsWarning(verdict.obstacle.isOnlyInEvents ? scannedAt : now)
 }
 
 /** Runs a session's searches one after another, so that many waits do not take the server's seats from the program. */

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import type { Verdict } from '../status/cause/judge.ts'
 import { ObstacleVerdicts } from './obstacle-verdicts.ts'
 
-const IMAGE: Verdict = { text: 'image', obstacle: { patienceMs: 60_000, isOnlyInEvents: false } }
-const CRASH: Verdict = { text: 'crash', obstacle: { patienceMs: 300_000, isOnlyInEvents: false } }
-const MOUNT: Verdict = { text: 'mount', obstacle: { patienceMs: 60_000, isOnlyInEvents: true } }
+const IMAGE: Verdict = { text: 'image', obstacle: { warnAfterMs: 60_000, isOnlyInEvents: false } }
+const CRASH: Verdict = { text: 'crash', obstacle: { warnAfterMs: 300_000, isOnlyInEvents: false } }
+const MOUNT: Verdict = { text: 'mount', obstacle: { warnAfterMs: 60_000, isOnlyInEvents: true } }
 const RESTARTED: Verdict = { text: 'running', hasRestarted: true }
 const CLEAR: Verdict = { text: 'starting' }
 const FAILED: Verdict = { text: '', isIncomplete: true }
@@ -24,14 +24,14 @@ it.each<[string, Verdict[], number]>([
   ['keeps its count if a list fails', [IMAGE, FAILED], 70],
   ['counts again after a search without one', [IMAGE, CLEAR, IMAGE], 90],
 ])('an obstacle %s', (_, verdicts, second) => {
-  expect(stallAfter(verdicts).isOverdue((second - 1) * 1000)).toBe(false)
-  expect(stallAfter(verdicts).isOverdue(second * 1000)).toBe(true)
+  expect(stallAfter(verdicts).needsWarning((second - 1) * 1000)).toBe(false)
+  expect(stallAfter(verdicts).needsWarning(second * 1000)).toBe(true)
 })
 
-it.each([CLEAR, RESTARTED])('is never overdue after the verdict %j', (verdict) => {
-  expect(stallAfter([CRASH, verdict]).isOverdue(3_600_000)).toBe(false)
+it.each([CLEAR, RESTARTED])('needs no warning after the verdict %j', (verdict) => {
+  expect(stallAfter([CRASH, verdict]).needsWarning(3_600_000)).toBe(false)
 })
 
-it('is overdue at a check whose timers have fired a few milliseconds early', () => {
-  expect(stallAfter([IMAGE]).isOverdue(69_997)).toBe(true)
+it('needs a warning at a check whose timers have fired a few milliseconds early', () => {
+  expect(stallAfter([IMAGE]).needsWarning(69_997)).toBe(true)
 })

@@ -11,8 +11,8 @@ export class ObstacleVerdicts {
   readonly since: number
   isJobRunning = false
   #cause: { readonly text: string; readonly stage: string } | undefined
-  /** The count continues if one obstacle turns into another. A restart alone has no patience, and is never overdue. */
-  #blocked: { readonly since: number; readonly patienceMs: number | undefined } | undefined
+  /** The count continues if one obstacle turns into another. A restart alone never needs a warning. */
+  #blocked: { readonly since: number; readonly warnAfterMs: number | undefined } | undefined
 
   constructor(since: number) {
     this.since = since
@@ -23,9 +23,9 @@ export class ObstacleVerdicts {
   }
 
   /** Whether the last known obstacle, if it still holds at `time`, deserves a warning. */
-  isOverdue(time: number): boolean {
-    const { since = time, patienceMs } = this.#blocked ?? {}
-    return patienceMs !== undefined && time - since + TIMER_TOLERANCE_MS >= patienceMs
+  needsWarning(time: number): boolean {
+    const { since = time, warnAfterMs } = this.#blocked ?? {}
+    return warnAfterMs !== undefined && time - since + TIMER_TOLERANCE_MS >= warnAfterMs
   }
 
   /** Records the verdict of a search that began at `now`. */
@@ -42,7 +42,7 @@ export class ObstacleVerdicts {
     if (obstacle || hasRestarted) {
       // Events are read late, so an obstacle that only they show counts from the last progress.
       const since = obstacle?.isOnlyInEvents ? this.since : (this.#blocked?.since ?? now)
-      this.#blocked = { since, patienceMs: obstacle?.patienceMs }
+      this.#blocked = { since, warnAfterMs: obstacle?.warnAfterMs }
     } else if (!isIncomplete) this.#blocked = undefined
   }
 }

@@ -10,7 +10,7 @@ import {
 import { failedAttempt } from './failed-attempt.ts'
 import type { CallOptions, KubeSender } from '../kube-request.ts'
 import { bindToClient, transportOf } from '../transport.ts'
-import { patienceMs } from '../../../failures/time-options.ts'
+import { toleranceMs } from '../../../failures/time-options.ts'
 import { classified } from '../../../failures/classify.ts'
 
 /** Describes the request that {@link retryOperation} retries, and how long to keep retrying. */
@@ -85,7 +85,7 @@ export function senderOf(
  * aborts it. Without one, it stops after 30 s or `maxWaitMs`, so that a lasting outage causes an error.
  */
 export function timeOfWait({ session }: KubeSender, timeoutMs: number | undefined): number {
-  return timeoutMs === undefined ? patienceMs(session.options) : Infinity
+  return timeoutMs === undefined ? toleranceMs(session.options) : Infinity
 }
 
 /** Waits between a client's requests. Rejects when `signal` aborts, or when the client or its session closes. */

@@ -63,7 +63,7 @@ interface Part {
   readonly refs: readonly string[]
 }
 
-interface Place {
+interface SchemaPosition {
   readonly root: JsonNode
   readonly path: string
   /** Whether an object without fields may hold any keys. In zod and valibot, parsing removes those keys. */
@@ -87,7 +87,7 @@ function checkSameTypes(written: Node, parsed: Node | undefined, path: string): 
   for (const [step, child] of childrenWithSteps(written)) checkSameTypes(child, counterparts.get(step), path + step)
 }
 
-function flattenAllOf({ node: given, refs }: Part, place: Place): Part[] {
+function flattenAllOf({ node: given, refs }: Part, place: SchemaPosition): Part[] {
   const { $ref, allOf = [], const: constant, examples, ...rest } = asNode(given)
   const node: JsonNode = omit(rest, IGNORED)
   if (constant !== undefined) node['enum'] = [constant]
@@ -118,20 +118,20 @@ function checkKeywords(node: JsonNode, path: string): void {
   refuse(path, REFUSED.get(unknown) ?? `a CRD has no keyword "${unknown}"; ${remedy}`)
 }
 
-function resolve(ref: string, { root, path }: Place): JsonNode {
+function resolve(ref: string, { root, path }: SchemaPosition): JsonNode {
   const [origin, ...steps] = ref.split('/').map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'))
   const target = steps.reduce<unknown>((node, step) => (node as JsonNode | undefined)?.[step], root)
   return origin === '#' && target ? (target as JsonNode) : refuse(path, `cannot resolve "${ref}"; inline that schema`)
 }
 
-function convert(given: readonly Part[], place: Place): Node {
+function convert(given: readonly Part[], place: SchemaPosition): Node {
   const { nullable, ...node } =
     convertNullable(given, place) ?? refuse(place.path, 'a CRD has no type for null alone; make another type nullable')
   return { ...node, ...(nullable && { nullable }) }
 }
 
 /** Converts a schema that may allow null. Returns `undefined` if it allows only null. */
-function convertNullable(given: readonly Part[], place: Place): Node | undefined {
+function convertNullable(given: readonly Part[], place: SchemaPosition): Node | undefined {
   const parts = given.flatMap((part) => flattenAllOf(part, place))
   const bare = parts.map(({ node, refs }) => ({ node: omit(node, ANNOTATIONS), refs }))
   const annotations = annotationsOf(parts, place.path)
@@ -185,7 +185,7 @@ function typeOfValue(value: unknown): string {
   return Number.isInteger(value) ? 'integer' : typeof value
 }
 
-function convertUnion(union: Part, parts: readonly Part[], place: Place): Node | undefined {
+function convertUnion(union: Part, parts: readonly Part[], place: SchemaPosition): Node | undefined {
   const { keyword, branches, rest } = alternativesOf(union.node)!
   const shared = parts.map((part) => (part === union ? { ...part, node: rest } : part))
   const converted = branches.map((node) => convertNullable([{ node, refs: union.refs }, ...shared], place))
@@ -195,7 +195,7 @@ function convertUnion(union: Part, parts: readonly Part[], place: Place): Node |
   return { ...mergeUnion(alternatives, keyword, place.path), ...(isNullable && { nullable: true }) }
 }
 
-function convertSingle(parts: readonly Part[], annotations: Node, place: Place): Node | undefined {
+function convertSingle(parts: readonly Part[], annotations: Node, place: SchemaPosition): Node | undefined {
   const nodes = parts.map(({ node }) => node)
   const type = typeOf(nodes, place.path)
   if (type === 'null') return undefined
@@ -226,11 +226,11 @@ function childrenOf(parts: readonly Part[], select: (node: JsonNode) => unknown)
   })
 }
 
-function below(place: Place, step: string): Place {
+function below(place: SchemaPosition, step: string): SchemaPosition {
   return { ...place, path: place.path + step }
 }
 
-function convertObject(parts: readonly Part[], place: Place): Node {
+function convertObject(parts: readonly Part[], place: SchemaPosition): Node {
   const fieldsOf = (node: JsonNode): JsonNode => (node['properties'] ?? {}) as JsonNode
   const rest = childrenOf(parts, (node) => node['additionalProperties'])
   const keys = recordKeys(parts, place)
@@ -262,7 +262,7 @@ function convertObject(parts: readonly Part[], place: Place): Node {
 }
 
 /** Returns a record's allowed keys, if `propertyNames` is an enum. */
-function recordKeys(parts: readonly Part[], place: Place): string[] | undefined {
+function recordKeys(parts: readonly Part[], place: SchemaPosition): string[] | undefined {
   const names = childrenOf(parts, (node) => node['propertyNames'])
   if (names.length === 0) return undefined
   const { enum: keys, ...others } = omit(convert(names, place), ['type', ...DOCUMENTATION])
@@ -273,7 +273,7 @@ function recordKeys(parts: readonly Part[], place: Place): string[] | undefined 
   )
 }
 
-function convertItems(parts: readonly Part[], place: Place): Node {
+function convertItems(parts: readonly Part[], place: SchemaPosition): Node {
   const tuple = parts.find(({ node }) => 'prefixItems' in node)
   if (!tuple)
     return convert(

@@ -95,10 +95,10 @@ describe('a pinned read with a timeout that the session cannot see', () => {
   it.each([
     [500, true],
     [300, false],
-  ])('counts towards an overdue pin if it is aborted after %d ms: %s', async (timeoutMs, isOverdue) => {
+  ])('counts towards an expired pin if it is aborted after %d ms: %s', async (timeoutMs, isExpired) => {
     const { read, clock } = await start(frozen)
     for (const _ of [1, 2]) await read(CACHED_OBJECT, timeoutMs).then(() => clock.step(31_000))
-    expect(await read(CACHED_OBJECT, 300)).toBe(isOverdue ? '200 after 0' : 'AbortError after 300')
+    expect(await read(CACHED_OBJECT, 300)).toBe(isExpired ? '200 after 0' : 'AbortError after 300')
   })
 
   it.each([

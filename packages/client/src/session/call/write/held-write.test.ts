@@ -17,7 +17,7 @@ async function duringOutage() {
 }
 
 describe.each(PAUSES)('after a %s', (kind) => {
-  it.each([0, 1500])('an overdue write is never sent, if the server returns %d ms later', async (laterMs) => {
+  it.each([0, 1500])('an expired write is never sent, if the server returns %d ms later', async (laterMs) => {
     const { clock, pause, server, fetch, http, configMaps } = await duringOutage()
     const calls = [
       fetch(OBJECT, { method: 'PATCH' }),

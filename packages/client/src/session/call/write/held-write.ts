@@ -29,7 +29,7 @@ const DISTRUST_PROBES_MS = 60_000
 /** How often a write that is queued behind others checks whether the server may be down again. */
 const RECHECK_MS = 1000
 /** A hold that outlasts `waitForServerMs` by this much has been suspended, as in a frozen tab. */
-const OVERDUE_MS = 2000
+const EXPIRY_GRACE_MS = 2000
 
 interface Write<A extends AdapterResponse> extends ProbingWrite<A> {
   readonly traffic: TrafficControl
@@ -41,7 +41,7 @@ interface HoldResult<A> {
   /** The write's time has run out. This is its own probe's result, so it has the form of the caller's HTTP client. */
   readonly failure?: AttemptResponse<A> | undefined
   /** The write must never be sent, because someone may have stored a newer value while it was suspended. */
-  readonly isOverdue?: boolean
+  readonly isExpired?: boolean
 }
 
 /** Holds one write back until the server is available. */
@@ -103,8 +103,8 @@ export class HeldWrite<A extends AdapterResponse> implements QueuedWrite {
       if (scope) {
         heldAt ??= instantNow(settings.clock)
         const failure = await this.#runStep((ended) => this.#testScope(scope, ended, onProbe), signal, scope.recovered)
-        const isOverdue = elapsedMs(heldAt, instantNow(settings.clock)) > time.serverWaitMs + OVERDUE_MS
-        if (isOverdue || (!this.#startsTrial(scope) && failure)) return { failure, isOverdue }
+        const isExpired = elapsedMs(heldAt, instantNow(settings.clock)) > time.serverWaitMs + EXPIRY_GRACE_MS
+        if (isExpired || (!this.#startsTrial(scope) && failure)) return { failure, isExpired }
       } else if (this.#queue.nextOf(this.flow) !== this) {
         await this.#runStep((ended) => delay(settings.clock, RECHECK_MS, ended), signal)
       } else {

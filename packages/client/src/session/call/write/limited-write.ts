@@ -1,6 +1,6 @@
 // Applies `maxConcurrentWrites` to one write. `session/retry/write-limit.ts` has the limit itself.
 import { digest } from '../../../lib/digest.ts'
-import type { Place, WriteLimit } from '../../retry/write-limit.ts'
+import type { WritePermit, WriteLimit } from '../../retry/write-limit.ts'
 import type { AdapterResponse } from '../../exchange.ts'
 import { identityOf } from '../attempt.ts'
 import type { Call } from '../call.ts'
@@ -28,12 +28,12 @@ export class LimitedWrite {
     this.#max = max
   }
 
-  tryAcquire(): Place | undefined {
+  tryAcquire(): WritePermit | undefined {
     return this.#limit.tryAcquire(this.#max)
   }
 
   /** Waits for a place, and reports that wait. Resolves to `undefined` if a retry runs out of time. */
-  async acquire(): Promise<Place | undefined> {
+  async acquire(): Promise<WritePermit | undefined> {
     const { log, time } = this.#write
     const isRetry = log.tries.length > 0
     const startedAt = time.now
@@ -53,7 +53,7 @@ export class LimitedWrite {
     return new Error('The write was still waiting for "maxConcurrentWrites"; raise "timeoutMs" for a long job')
   }
 
-  async #acquireInTime(goesFirst: boolean, ended: AbortSignal | undefined): Promise<Place> {
+  async #acquireInTime(goesFirst: boolean, ended: AbortSignal | undefined): Promise<WritePermit> {
     const { settings, signal } = this.#write
     const place = await this.#limit.acquire(this.#max, goesFirst, ended)
     if (!isAboutToTimeOut(signal)) return place

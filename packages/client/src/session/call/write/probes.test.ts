@@ -8,7 +8,7 @@ const EXPIRED = { status: 410, body: { kind: 'Status', reason: 'Expired' } }
 const listAt = (resourceVersion: string) => ({ body: { metadata: { resourceVersion }, items: [] } })
 const EXACT = 'resourceVersion=1&resourceVersionMatch=Exact&fieldSelector=metadata.name=freshread-probe'
 
-/** Starts a write while a get is overdue. Every get hangs, and the probe's list gets `response`. */
+/** Starts a write while a get is late. Every get hangs, and the probe's list gets `response`. */
 async function holdWrite(response: Scripted, url = LIST, init: RequestInit = write) {
   const respond = ({ pathname, searchParams }: URL): Scripted => {
     if (searchParams.has('resourceVersionMatch')) return response

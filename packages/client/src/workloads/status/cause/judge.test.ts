@@ -44,8 +44,8 @@ const REJECTED = { conditions: [{ type: 'ReplicaFailure', status: 'True', reason
 const OLD_POD = workload('statefulsets', { status: { updateRevision: '2' } }, { pods: [pod(waiting('ErrImagePull'))] })
 const PAUSED = workload('deployments', { spec: { paused: true } }, {})
 
-const inStatus = (minutes: number) => ({ obstacle: { patienceMs: minutes * 60_000, isOnlyInEvents: false } })
-const inEvents = (minutes: number) => ({ obstacle: { patienceMs: minutes * 60_000, isOnlyInEvents: true } })
+const inStatus = (minutes: number) => ({ obstacle: { warnAfterMs: minutes * 60_000, isOnlyInEvents: false } })
+const inEvents = (minutes: number) => ({ obstacle: { warnAfterMs: minutes * 60_000, isOnlyInEvents: true } })
 const CLEAR = { obstacle: undefined }
 
 type Row = [title: string, evidence: object, text: string | RegExp, verdict: Partial<Verdict>]

@@ -5,7 +5,7 @@ import { isIdle, podProblem, quote } from '../pod-problem.ts'
 import { type PodOwner, conditionsOf, creationTimeOf, podOwnerOf } from './current-pods.ts'
 import type { Evidence } from './evidence.ts'
 import { type Failure, explainJob } from './job-failure.ts'
-import { LONG_MS, SHORT_MS, failsReadinessProbe, patienceWithEvent, patienceWithPod } from './obstacle.ts'
+import { LONG_MS, SHORT_MS, failsReadinessProbe, warningDelayForEvent, warningDelayForPod } from './obstacle.ts'
 import { explainClaim, explainPod } from './pod-cause.ts'
 import { suspectOf } from './suspect.ts'
 import { type Finding, eventsOf, finding, timeOf } from './warning-events.ts'
@@ -21,8 +21,8 @@ export interface Verdict {
   readonly hasWarning?: boolean
   /** The details of a failed Job. */
   readonly failure?: Failure | undefined
-  /** Set if something blocks the object. `patienceMs` is how long that may last before a wait warns. */
-  readonly obstacle?: { readonly patienceMs: number; readonly isOnlyInEvents: boolean } | undefined
+  /** Set if something blocks the object. `warnAfterMs` is how long that may last before a wait warns. */
+  readonly obstacle?: { readonly warnAfterMs: number; readonly isOnlyInEvents: boolean } | undefined
   /** Whether a container of the pod has restarted. It may be between two crashes, so its obstacle may not be over. */
   readonly hasRestarted?: boolean
   /** Whether a container of a Job's pod runs. The Job's own status does not show an init container. */
@@ -52,20 +52,20 @@ export function judge(evidence: Evidence, now: number): Verdict {
   const isPaused = spec?.paused && (status?.updatedReplicas ?? 0) < (spec.replicas ?? 1)
   const ofStatus = shortest(
     isPaused && SHORT_MS,
-    pod && patienceWithPod(pod),
+    pod && warningDelayForPod(pod),
     (failsProbe || rejectedIn === 'status') && LONG_MS,
   )
-  const ofEvents = ofSuspect.map(({ warning }) => warning && patienceWithEvent(warning))
-  const patienceMs = shortest(ofStatus, ...ofEvents, rejectedIn === 'event' && LONG_MS)
+  const ofEvents = ofSuspect.map(({ warning }) => warning && warningDelayForEvent(warning))
+  const warnAfterMs = shortest(ofStatus, ...ofEvents, rejectedIn === 'event' && LONG_MS)
   return {
     ...verdict,
     text: join(
       isPaused && 'To resume the rollout, set spec.paused to false',
       // The cause omits a lone pod's conditions. Only they show that it is unschedulable.
-      cause ? join(cause, remedy) : pod && (!!patienceMs || hasRestarted) && podProblem(pod).text,
+      cause ? join(cause, remedy) : pod && (!!warnAfterMs || hasRestarted) && podProblem(pod).text,
       failsProbe && 'Its readiness probe is not passing',
     ),
-    obstacle: patienceMs ? { patienceMs, isOnlyInEvents: !ofStatus } : undefined,
+    obstacle: warnAfterMs ? { warnAfterMs, isOnlyInEvents: !ofStatus } : undefined,
     hasRestarted,
     isJobRunning: resource === 'jobs' && containers.some(({ state }) => state?.running),
   }

@@ -12,11 +12,11 @@ export const LONG_MS = 300_000
 const CANNOT_CREATE = /Image|^RegistryUnavailable|^SignatureValidationFailed|^CreateContainer/
 const MISSING_VOLUME_SOURCE = /(secret|configmap)s? ".*" not found|references non-existent (secret|config) key/
 
-export function patienceWithEvent({ message = '' }: Event): number {
+export function warningDelayForEvent({ message = '' }: Event): number {
   return MISSING_VOLUME_SOURCE.test(message) ? SHORT_MS : LONG_MS
 }
 
-export function patienceWithPod(pod: Pod): number | undefined {
+export function warningDelayForPod(pod: Pod): number | undefined {
   const containers = containerStatusesOf(pod)
   if (conditionOf(pod, 'Ready')?.status === 'True') return undefined
   if (containers.some(({ state }) => CANNOT_CREATE.test(state?.waiting?.reason ?? ''))) return SHORT_MS

@@ -53,9 +53,9 @@ function currentEvents(pod: Pod, all: readonly Event[]): readonly Event[] {
   return isBeingCreated(pod) ? since(events, ({ reason }) => STEPS.includes(reason)) : events
 }
 
-/** Returns the latest Event that `isStep` accepts and all later ones, or all Events if there is none. */
-function since(latestFirst: readonly Event[], isStep: (event: Event) => boolean): readonly Event[] {
-  const index = latestFirst.findIndex(isStep)
+/** Returns the latest Event that `isStart` accepts and all later ones, or all Events if there is none. */
+function since(latestFirst: readonly Event[], isStart: (event: Event) => boolean): readonly Event[] {
+  const index = latestFirst.findIndex(isStart)
   return index < 0 ? latestFirst : latestFirst.slice(0, index + 1)
 }
 
