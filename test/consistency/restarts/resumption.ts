@@ -1,5 +1,7 @@
 // Changes an object while the server is down, and measures when an informer and `waitFor()` see the change. Times count
-// from the first successful GET after the restart.
+// from the first successful plain watch after the restart.
+import { dirname } from 'node:path/posix'
+import type { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, Informer, waitFor } from '@freshread/client'
 import { type ConfigMap, type Target, axiosFor, connectTo, pathOf } from './clients.ts'
@@ -23,13 +25,29 @@ export async function watchResumption(cluster: Cluster, target: Target): Promise
       const http = axiosFor(target)
       await until('a read', () => http.get(pathOf(NAME)).then(Boolean, () => false))
       const readAt = performance.now()
+      // The control. A get reads etcd, whereas a watch needs the cache, which takes longer to fill on a busy machine.
+      const params = {
+        watch: true,
+        sendInitialEvents: true,
+        resourceVersionMatch: 'NotOlderThan',
+        allowWatchBookmarks: true,
+      }
+      await until('a watch', () =>
+        http.get<Readable>(dirname(pathOf(NAME)), { params, responseType: 'stream', validateStatus: null }).then(
+          ({ status, data }) => data.destroy() && status === 200,
+          () => false,
+        ),
+      )
+      const watchAt = performance.now()
       const givenUp = sleep(GIVE_UP_MS, Infinity, { ref: false })
-      const rows = []
+      const rows: Report['rows'][number][] = [
+        { name: 'plain axios', 'watch after reads, s': seconds(watchAt - readAt) },
+      ]
       const violations = []
       for (const [kind, resumed] of Object.entries(resumptions)) {
-        const ms = (await Promise.race([resumed, givenUp])) - readAt
-        rows.push({ name: FRESHREAD, [`${kind} after reads, s`]: Math.round(ms / 100) / 10 })
-        if (ms > LIMIT_MS) violations.push(`${FRESHREAD}: the ${kind} resumed ${Math.round(ms)} ms after reads`)
+        const ms = (await Promise.race([resumed, givenUp])) - watchAt
+        rows.push({ name: FRESHREAD, [`${kind} after a plain watch, s`]: seconds(ms) })
+        if (ms > LIMIT_MS) violations.push(`${FRESHREAD}: the ${kind} resumed ${Math.round(ms)} ms after a plain watch`)
       }
       return { rows, violations }
     } finally {
@@ -61,6 +79,10 @@ async function startWatcher(target: Target): Promise<Watcher> {
     return kube.close()
   }
   return { resumptions: { informer: updated, wait }, close }
+}
+
+function seconds(ms: number): number {
+  return Math.round(ms / 100) / 10
 }
 
 function isChanged(object: ConfigMap | undefined): boolean {
