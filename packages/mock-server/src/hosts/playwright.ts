@@ -87,9 +87,6 @@ export const test: TestType<
       const { server, close: _, ...address } = kubeServer
       await server.reset()
       await letClientsSeeClosedSockets()
-      // A page of the previous test may have sent a request since the reset.
-      server.journal.clear()
-      server.audit.clear()
       await use({ ...server, ...address })
       if (testInfo.status === 'failed' || testInfo.status === 'timedOut') {
         await testInfo.attach('Last Kubernetes requests', { body: failureReport(server), contentType: 'text/plain' })

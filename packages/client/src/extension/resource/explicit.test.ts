@@ -194,10 +194,8 @@ const functions = { toStorage: keepNote, fromStorage: showNote }
 test.each<[object, object, string]>([
   [{ convert: { toStorage: keepNote } }, {}, 'versions.v1.convert: option "fromStorage" is required'],
   [{ convert: keepNote }, {}, 'an object with toStorage and fromStorage'],
-  [functions, {}, 'versions.v1 has "toStorage" outside "convert"; write convert: { toStorage, fromStorage }'],
-  [{ fromStorage: showNote }, {}, 'versions.v1 has "fromStorage" outside "convert"'],
-  [{ convert: functions, ...functions }, {}, 'versions.v1 has "toStorage" outside "convert"'],
-  [{}, functions, 'versions.v2 has "toStorage" outside "convert"'],
+  [functions, {}, 'versions.v1: unknown option "toStorage"'],
+  [{}, functions, 'versions.v2: unknown option "toStorage"'],
   [{}, { convert: functions }, 'versions.v2 is the storage version'],
 ])('refuses invalid options (%#)', (v1, v2, message) => {
   const spec = z.object({})

@@ -102,7 +102,6 @@ export function validateCelRules(path: string, rules: unknown): void {
 function validateVersion(name: string, version: Version): void {
   if (!label.test(name)) throw new TypeError(`${OWNER}: invalid version "${name}"; use a name such as v1 or v2beta1`)
   const owner = `${OWNER}: versions.${name}`
-  refuseMisplacedFunctions(owner, version)
   const { columns = [], validations = [], scale, status, convert } = validateObject(owner, version, VERSION, ['spec'])
   if (convert) validateObject(`${owner}.convert`, convert, FUNCTIONS, ['toStorage', 'fromStorage'])
   for (const [index, column] of columns.entries()) {
@@ -112,16 +111,6 @@ function validateVersion(name: string, version: Version): void {
   if (!scale) return
   validateObject(`${owner}.scale`, scale, SCALE, ['specReplicasPath', 'statusReplicasPath'])
   if (!status) throw new TypeError(`${owner}: "scale" reads the replicas from the status, so add a "status" schema`)
-}
-
-/** Names `kept.set` too, because moving the functions without it would lose the values that the other version lacks. */
-function refuseMisplacedFunctions(owner: string, version: object): void {
-  const misplaced = Object.keys(FUNCTIONS).find((name) => Reflect.get(Object(version), name) !== undefined)
-  if (!misplaced) return
-  throw new TypeError(
-    `${owner} has "${misplaced}" outside "convert"; write convert: { toStorage, fromStorage }. Both functions must accept ` +
-      'missing fields, and pass each value that the other version cannot hold to kept.set(), or it is lost',
-  )
 }
 
 function validateObject<T extends object>(owner: string, value: T, rules: Rules<T>, required: readonly string[]): T {

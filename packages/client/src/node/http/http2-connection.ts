@@ -270,9 +270,6 @@ export class Http2Connection {
     if (isCheck) this.#checks++
     else if (this.#streams.size === this.#checks + 1) this.#session.ref()
     return stream.once('close', () => {
-      // Remove the listeners, which retain the whole request. Node 24 keeps each stream until a full garbage
-      // collection.
-      stream.removeAllListeners()
       this.#streams.delete(stream)
       if (isCheck) this.#checks--
       this.health.stopWaiting(stream)

@@ -36,8 +36,8 @@ export class TrafficControl {
   readonly state: ClusterState
   readonly #time: CallTime
   readonly #destination: Destination
-  /** The queue that admitted the attempt in flight. `turn` is absent if the budget is from another package version. */
-  #admission: { readonly queue: ProbeQueue; readonly turn: Turn | undefined } | undefined
+  /** The queue that admitted the attempt in flight. */
+  #admission: { readonly queue: ProbeQueue; readonly turn: Turn } | undefined
   readonly #grace = new StartUpGrace()
   /** The latest attempt got a 403 from a server that may still be starting. */
   #isStartUpDenial = false
@@ -95,7 +95,7 @@ export class TrafficControl {
     const { queue, turn } = this.#admission
     this.#admission = undefined
     if (queue === state.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
-    else if (turn) queue.recordFailure(turn)
+    else queue.recordFailure(turn)
   }
 
   /** Records that the call is about to wait for the server, and logs an outage that lasts. */
@@ -151,9 +151,6 @@ export class TrafficControl {
     const timeoutMs = endMs - this.#time.elapsedMs
     const { retryBudget, cluster, resource, clock, flow } = this.#destination
     const queue = pacing === 'outage' ? this.state.queueOn(clock) : retryBudget.queueFor(cluster, resource, clock)
-    let turn: Turn | undefined
-    const isAdmitted = await queue.waitForTurn(timeoutMs, signal, `${flow} ${group}`, (given) => (turn = given))
-    if (isAdmitted) this.#admission = { queue, turn }
-    return isAdmitted
+    return await queue.waitForTurn(timeoutMs, signal, `${flow} ${group}`, (turn) => (this.#admission = { queue, turn }))
   }
 }
