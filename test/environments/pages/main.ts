@@ -15,7 +15,7 @@ const VERSIONS: Readonly<Record<string, readonly string[]>> = {
   oldest: [
     'react@18.0.0',
     'react-dom@18.0.0',
-    '@tanstack/react-query@5.0.0',
+    '@tanstack/react-query@5.91.2',
     '@playwright/test@1.39.0',
     '@types/node@26.6.13',
     '@types/react@18.3.33',

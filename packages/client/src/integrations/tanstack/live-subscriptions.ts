@@ -38,17 +38,10 @@ function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): v
     const subscription = subscriptions.get(query)
     if (subscription && event.action.type === 'success' && !event.action.manual)
       subscription.received = query.state.data
-    // When a fetch is cancelled, early TanStack Query 5.x restores the data from before the fetch. Publish the view's
-    // data again to undo that.
-    const mayHaveReverted = event.action.type === 'error' || event.action.type === 'setState'
-    if (mayHaveReverted && query.state.status !== 'error') publish(queryClient, query)
   } else if (event.type === 'removed' || (event.type === 'observerRemoved' && !query.isActive())) {
     unsubscribe(query)
-  } else if (event.type === 'observerAdded') {
+  } else if (event.type === 'observerAdded' || event.type === 'observerOptionsUpdated') {
     onObserver(queryClient, event.observer)
-  } else if (event.type === 'observerOptionsUpdated') {
-    // Wait a microtask, because early 5.x versions emit this event before the observer switches to its new query.
-    queueMicrotask(() => onObserver(queryClient, event.observer))
   }
 }
 

@@ -7,7 +7,9 @@ import type { Query } from '@tanstack/query-core'
 export function withOptions(query: Query, overrides: Query['options'], call: () => void): void {
   const { options } = query
   if (!options || !Reflect.set(query, 'options', { ...options, ...overrides })) {
-    throw new TypeError('FreshRead cannot set Query.options in this version of TanStack Query; install version 5')
+    throw new TypeError(
+      'FreshRead cannot set Query.options in this version of TanStack Query; install version 5.91.2 or a later 5.x',
+    )
   }
   try {
     call()

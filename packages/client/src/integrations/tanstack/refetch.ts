@@ -1,13 +1,19 @@
-import type { Query, QueryClient, QueryFilters } from '@tanstack/query-core'
+import type { Query, QueryCache, QueryClient, QueryFilters } from '@tanstack/query-core'
 import { isNotFound } from '../../api/kube-error.ts'
 import { withOptions } from './override-options.ts'
 import { isSettling, restartRead } from './query-function.ts'
 import { retryUnless } from './retry.ts'
 
 export function checkQueryClient(owner: string, queryClient: QueryClient): void {
-  // Detect old releases of TanStack Query: version 4 has getLogger, and version 3 has executeMutation.
-  const isSupported = !!queryClient?.getQueryCache && !('getLogger' in queryClient || 'executeMutation' in queryClient)
-  if (!isSupported) throw new TypeError(`${owner}: expected a QueryClient of TanStack Query 5 or later`)
+  if (queryClient?.getQueryCache && isSupported(queryClient)) return
+  throw new TypeError(`${owner}: expected a QueryClient of TanStack Query 5.91.2 or later`)
+}
+
+/** The library does not export its version. Its queries have `isFetched` from 5.91.2. */
+function isSupported(queryClient: QueryClient): boolean {
+  // A cache of its own keeps the query out of the caller's, and an infinite `gcTime` starts no timer.
+  const Cache = queryClient.getQueryCache().constructor as typeof QueryCache
+  return 'isFetched' in new Cache().build(queryClient, { queryKey: [], gcTime: Infinity })
 }
 
 /**
