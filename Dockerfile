@@ -5,7 +5,7 @@ WORKDIR /source
 COPY . .
 RUN npx -y pnpm@12.32.0 tarballs /packed
 WORKDIR /packed
-RUN npm install --omit=dev --ignore-scripts ./*.tgz
+RUN npm install --omit=dev --ignore-scripts ./*.tgz @grpc/grpc-js@1 @grpc/proto-loader@0.8
 
 FROM gcr.io/distroless/nodejs26-debian13:nonroot
 COPY --from=build /packed/node_modules /app/node_modules

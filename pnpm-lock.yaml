@@ -12,10 +12,10 @@ importers:
         specifier: ^2.17.0
         version: 2.17.0
       '@grpc/grpc-js':
-        specifier: ^1.14.7
+        specifier: '*'
         version: 1.14.7
       '@grpc/proto-loader':
-        specifier: ^0.8.1
+        specifier: '*'
         version: 0.8.1
       '@kubernetes/client-node':
         specifier: '*'
@@ -382,12 +382,6 @@ importers:
 
   packages/core:
     dependencies:
-      '@grpc/grpc-js':
-        specifier: ^1.14.7
-        version: 1.14.7
-      '@grpc/proto-loader':
-        specifier: ^0.8.1
-        version: 0.8.1
       vitest:
         specifier: '*'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(msw@3.0.13(@types/node@26.6.13)(graphql@16.16.0)(supports-color@7.2.0)(typescript@7.1.2)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
@@ -395,6 +389,12 @@ importers:
       '@exodus/bytes':
         specifier: ^1.16.0
         version: 1.16.0(@noble/hashes@2.5.1)
+      '@grpc/grpc-js':
+        specifier: ^1.14.7
+        version: 1.14.7
+      '@grpc/proto-loader':
+        specifier: ^0.8.1
+        version: 0.8.1
       parse-prometheus-text-format:
         specifier: 1.1.1
         version: 1.1.1

@@ -23,7 +23,7 @@ interface Route {
   readonly verify: (project: Project, sources: Sources) => void | Promise<void>
 }
 
-const PNPM_ADD = ['-y', 'pnpm@12.32.0', 'add', '--allow-build=protobufjs']
+const PNPM_ADD = ['-y', 'pnpm@12.32.0', 'add']
 const TSC = join(ROOT, 'node_modules/typescript/bin/tsc')
 const TSC_FLAGS = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext']
 
@@ -50,7 +50,20 @@ function verifyRootPackage(project: Project): void {
   verifyInference(project, 'freshread')
 }
 
+/** The error output of a command that must fail. */
+function failureOf({ directory }: Project, command: string, ...args: string[]): string {
+  const { status, stderr } = spawnSync(command, args, { cwd: directory, encoding: 'utf8' })
+  assert.notEqual(status, 0)
+  return stderr
+}
+
 async function verifyEtcd(project: Project): Promise<void> {
+  const remedy = /npm install (@grpc\S+) (@grpc\S+)/
+  const connect = "require('@freshread/core/etcd').EtcdKV.connect({ endpoints: 'http://127.0.0.1:1' })"
+  const [, ...packages] = remedy.exec(failureOf(project, 'node', '--eval', connect)) ?? assert.fail('No remedy')
+  assert.match(failureOf(project, 'node', '--no-experimental-require-module', '--eval', connect), remedy)
+  assert.match(failureOf(project, 'npx', 'freshread', 'serve', '--etcd', 'http://127.0.0.1:1'), remedy)
+  project.run('npm', 'install', ...packages)
   const binary = externalTool('etcd')
   if (binary === undefined) return
   const etcd = await runEtcd(binary)

@@ -41,6 +41,8 @@ export interface EtcdKVOptions {
   readonly clock?: Clock
 }
 
+const GRPC_PACKAGES = '@grpc/grpc-js @grpc/proto-loader'
+
 const optionNames: OptionNames<EtcdKVOptions> = {
   endpoints: true,
   tls: true,
@@ -53,7 +55,7 @@ const tlsNames: OptionNames<EtcdTlsOptions> = { ca: true, cert: true, key: true 
 const userNames: OptionNames<EtcdUser> = { name: true, password: true }
 
 /**
- * A KV backed by etcd 3.4 or later. Node only.
+ * A KV backed by etcd 3.4 or later. It needs Node, and the packages `@grpc/grpc-js` and `@grpc/proto-loader`.
  *
  * If an etcd member fails, requests go to another member. If the response to a write is lost, the write fails and is
  * not retried, because etcd may have applied it. While etcd is down, the `etcd` check of the mock server's `/readyz`
@@ -212,11 +214,17 @@ export class EtcdKV implements KV {
   }
 }
 
-/** Loads gRPC on the first connection, so that importing this module stays cheap. */
+/** Loads gRPC on the first connection, because its packages are optional peers. */
 async function loadGrpc(): Promise<{ Connection: typeof EtcdConnection; Watches: typeof WatchPool }> {
-  const { EtcdConnection: Connection } = await import('./connection.ts')
-  const { WatchPool: Watches } = await import('./watch-pool.ts')
-  return { Connection, Watches }
+  try {
+    const { EtcdConnection: Connection } = await import('./connection.ts')
+    const { WatchPool: Watches } = await import('./watch-pool.ts')
+    return { Connection, Watches }
+  } catch (cause) {
+    throw new Error(`etcd needs gRPC: npm install ${GRPC_PACKAGES} (${(cause as Error).message.split('\n', 1)[0]})`, {
+      cause,
+    })
+  }
 }
 
 /**
