@@ -115,9 +115,7 @@ export const groups: Readonly<Record<string, Group>> = {
         `${SOURCE} test/consistency/restarts/cli.ts --real --runs 3 --only ${RESTARTS}`,
       ),
       bursts: task('500 creates at once', benchmark('client/burst/main.ts')),
-      edits: task('Lost and refused saves of an edit', benchmark('client/edits/main.ts')),
       deploys: task('Overlapping deploys, with and without a queue', benchmark('client/deploys.ts')),
-      manifests: task('The CPU time of applying and pruning', benchmark('client/manifests.ts')),
       requests: task(
         'The CPU time of a GET and of a list',
         benchmark('client/request/main.ts --only get,list --library axios'),
@@ -125,25 +123,12 @@ export const groups: Readonly<Record<string, Group>> = {
         benchmark('client/request/main.ts --only get,list --ca-file'),
       ),
       pins: task('What a pin saves', benchmark('client/pin/main.ts')),
-      stall: task('One read from a stalled cache', benchmark('client/stall/main.ts')),
       pollers: task('Pollers during a stall', benchmark('client/stall/pollers.ts')),
       lag: task('A controller and a view under lag', benchmark('client/stall/lag.ts')),
-      waits: task('What waits read from etcd', benchmark('client/waits.ts')),
       replicas: task('One stalled replica', benchmark('client/stall/replicas.ts')),
-      crowds: task(
-        'Views with many callers, and long queues of writes',
-        benchmark('client/queued-writes.ts'),
-        benchmark('client/crowded-views/main.ts'),
-        benchmark('client/crowded-views/main.ts --real'),
-      ),
       operators: afterBuild(
         'An operator, against controller-runtime',
         benchmark('client/operator/main.ts --rounds 3 --patterns named'),
-      ),
-      views: task(
-        'Informers, and reads from a view',
-        benchmark('client/cache-cost.ts'),
-        benchmark('client/informer/main.ts --pods 10000 --only client-node,watch-list,metadata-only,cache'),
       ),
       'large-cluster': task(
         'The memory of 50,000 pods',
@@ -157,7 +142,6 @@ export const groups: Readonly<Record<string, Group>> = {
         'The mock server with many objects',
         benchmark('mock-server/growth.ts --objects 1000,100000 --watchers 1000'),
       ),
-      'mock-guard': afterBuild('The guard, against unguarded sockets', 'node benchmarks/mock-server/guard.ts'),
       'mock-fixture': afterBuild('The vitest fixture, against plain MSW', 'node benchmarks/mock-server/fixture.ts'),
       'mock-cluster': afterBuild('The simulated cluster, against webernetes', 'node benchmarks/cluster/main.ts'),
     },

@@ -1,57 +1,6 @@
-import { randomUUID } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { isAxiosError } from 'axios'
 import type { RealServer } from '../../../test/support/real-server/real-server.ts'
-import { type Client, COLLECTION, httpOf } from './clients.ts'
-
-/**
- * How long to wait for background requests. It exceeds the time that the server waits for its cache before reading
- * etcd.
- */
-const SETTLE_MS = 3500
-
-export type Verb = 'get' | 'list'
-
-export interface Measurement {
-  /** `has the write`, `stale`, or the failure. */
-  readonly result: string
-  readonly seconds: number
-  /** kube-apiserver's requests to etcd for ConfigMaps during and just after the read, by operation. */
-  readonly etcdRequests: Readonly<Record<string, number>>
-}
-
-/** Freezes the caches, creates an object and reads it. The caches thaw `stallMs` after the read starts. */
-export async function measure(server: RealServer, client: Client, verb: Verb, stallMs: number): Promise<Measurement> {
-  const name = randomUUID()
-  if (stallMs > 0) await server.control('freeze', {})
-  await client.create(name)
-  const before = await etcdRequests(server)
-
-  const finished = new AbortController()
-  const stall = sleep(Math.min(stallMs, 2 ** 31 - 1), undefined, { signal: finished.signal })
-  const thaw = (): Promise<void> => server.control('thaw', {})
-  const thawed = stall.then(thaw, thaw)
-  const startedAt = performance.now()
-  const result = await read(client, verb, name).catch(describeFailure)
-  const seconds = (performance.now() - startedAt) / 1000
-  // A session may send a request in the background after the read, and that counts too.
-  await Promise.race([thawed, sleep(SETTLE_MS)])
-  await sleep(200)
-  const after = await etcdRequests(server)
-  finished.abort()
-  await thawed
-
-  await request(`${server.base}${COLLECTION}/${name}`, 'DELETE')
-  // A consistent list waits for the cache, so the next measurement starts without lag.
-  await request(`${server.base}${COLLECTION}`)
-  const added = [...after].map(([operation, count]) => [operation, count - (before.get(operation) ?? 0)] as const)
-  return { result, seconds, etcdRequests: Object.fromEntries(added.filter(([, count]) => count > 0)) }
-}
-
-async function read(client: Client, verb: Verb, name: string): Promise<string> {
-  const objects = verb === 'get' ? [await client.get(name)] : (await client.list()).items
-  return objects.some(({ metadata }) => metadata?.name === name) ? 'has the write' : 'stale'
-}
+import { httpOf } from './clients.ts'
 
 export function describeFailure(error: unknown): string {
   return isAxiosError(error) && error.response ? `HTTP ${error.response.status}` : String(error)
