@@ -1,7 +1,8 @@
-// Checks the samples of the four checks in docs/client/existing-code.md. Each race is also run without its cure.
+// Checks the samples of the checks in docs/client/existing-code.md. Each race is also run without its cure.
 import type { AxiosInstance } from 'axios'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { FreshReadSession, attachKubeConfig } from '../../packages/client/src/client-node.ts'
+import { KubeCache, KubeClient, type KubeObject } from '../../packages/client/src/index.ts'
 import { type ClientNode, clientNodeVersions } from '../../packages/client/test/support/client-node-versions.ts'
 import { samplesOf } from '../../scripts/docs/samples.ts'
 import { pod } from '../support/objects.ts'
@@ -12,6 +13,7 @@ interface Program {
   createPage(http: AxiosInstance, render: (items: object[]) => void): (namespace: string) => Promise<void>
   cleanUp(http: AxiosInstance): Promise<void>
   createWorkspace(http: AxiosInstance, name: string, signal: AbortSignal): Promise<void>
+  createTable(kube: KubeClient, cache: KubeCache, http: AxiosInstance): (name: string) => Promise<KubeObject[]>
   podTools(
     kubeConfig: object,
     session: FreshReadSession,
@@ -37,7 +39,7 @@ function importProgram(edit?: Edit): Promise<Program> {
   const { code } = samplesOf(PAGE)[0]!
   if (edit) expect(code).toMatch(edit[0])
   return importSample(
-    `${edit ? code.replace(...edit) : code}\nexport { createPage, cleanUp, createWorkspace, podTools }`,
+    `${edit ? code.replace(...edit) : code}\nexport { createPage, cleanUp, createWorkspace, podTools, createTable }`,
   )
 }
 
@@ -235,5 +237,35 @@ describe.each(clientNodeVersions)('with client-node %s', (_, library) => {
       await expect(tools.log(name)).rejects.toThrow(TypeError)
       await expect(tools.exec(name, ['echo'])).rejects.toThrow(TypeError)
     }
+  })
+})
+
+describe('createTable', () => {
+  async function startTable(edit?: Edit) {
+    const { server, url, http, session, program } = await start(edit)
+    const cache = new KubeCache()
+    onTestFinished(() => cache.close())
+    await server.load(['a', 'b', 'c'].map((name) => configMap({ name, namespace: 'default' })))
+    const remove = program.createTable(new KubeClient({ baseURL: url, session }), cache, http)
+    return { server, remove: async (name: string) => (await remove(name)).map(({ metadata }) => metadata?.name) }
+  }
+
+  test('drops a deleted row, although the watch lags and the delete is throttled', async () => {
+    const { server, remove } = await startTable()
+    await remove('a')
+    server.control.lag(200)
+    server.control.failNext(THROTTLED)
+    expect(await remove('b')).toEqual(['c'])
+  })
+
+  test('keeps that row if it reads the store without waiting', async () => {
+    const { server, remove } = await startTable(['view.list()', 'view.getSnapshot().items ?? view.list()'])
+    await remove('a')
+    server.control.freeze()
+    expect(await remove('b')).toEqual(['b', 'c'])
+  })
+
+  test('rejects a name that would change the URL', async () => {
+    await expect((await startTable()).remove('..')).rejects.toThrow('Invalid name')
   })
 })

@@ -1,20 +1,19 @@
-// Follows the quick start. `pnpm check installs` also runs its tests from the tarballs.
+// Follows the README and the quick start. `pnpm check installs` also runs their tests from the tarballs.
 import { execFile } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { followGuide } from '../../scripts/docs/follow-guide.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
-import { configMap } from '../support/objects.ts'
 import { startSampleCluster } from './sample-cluster.ts'
 import { sampleFolder } from './sample-folder.ts'
 
 const NAME = 'freshread-quick-start'
 
-function createProject() {
+function createProject(page = '../quick-start.md') {
   const folder = sampleFolder()
-  followGuide('../quick-start.md', folder)
+  followGuide(page, folder)
   // These settings select the packages' sources, which need no build.
   const config = { test: { experimental: { viteModuleRunner: false, nodeLoader: false } } }
   writeFileSync(join(folder, 'vitest.config.js'), `export default ${JSON.stringify(config)}`)
@@ -43,41 +42,51 @@ test('both tests fail without the session', { timeout: 120_000 }, async () => {
   expect(await project.runTests()).toMatchObject({ numPassedTests: 0, numFailedTests: 2 })
 })
 
-test('one program lists its ConfigMap under lag, and the other deletes it', { timeout: 120_000 }, async () => {
+test('the program writes and lists its ConfigMap under lag', { timeout: 120_000 }, async () => {
   const { server } = await startSampleCluster({ tls: true })
   server.control.lag(200)
-  const project = createProject()
 
-  const { stdout, stderr } = await project.node('app.js')
+  const { stdout, stderr } = await createProject().node('app.js')
 
-  expect(stdout).toContain('freshread-quick-start')
+  expect(stdout).toContain(NAME)
   expect(stderr).toBe('')
-  await project.node('remove.js')
-  expect((await server.fetch('/api/v1/namespaces/default/configmaps/freshread-quick-start')).status).toBe(404)
+  expect(await server.dump('configmaps')).toContainEqual(expect.objectContaining({ data: { color: 'blue' } }))
 })
 
-test('a second run of each program fails, and changes nothing', { timeout: 120_000 }, async () => {
+test('a second run fails, and changes nothing', { timeout: 120_000 }, async () => {
   const { server } = await startSampleCluster()
   const project = createProject()
+  server.control.failNext({ status: 429, match: { verb: 'patch' } })
   await project.node('app.js')
   await expect(project.node('app.js')).rejects.toThrow('409')
-  server.control.failNext({ status: 429, match: { verb: 'delete' } })
-  await project.node('remove.js')
-  await expect(project.node('remove.js')).rejects.toThrow('404')
-  expect(server.journal.writes().map(({ status }) => status)).toEqual([201, 409, 429, 200])
+  expect(server.journal.writes().map(({ status }) => status)).toEqual([201, 429, 200, 409])
 })
 
-test("a retried delete keeps a colleague's new object of that name", { timeout: 120_000 }, async () => {
-  const { server, kube, names } = await startSampleCluster()
-  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
-  await maps.create(configMap(NAME))
-  server.control.failNext({ status: 429, match: { verb: 'delete' } })
-  // The colleague acts just before the retry is served.
-  async function replace(): Promise<undefined> {
-    await maps.delete(NAME)
-    await maps.create(configMap(NAME))
-  }
-  server.control.failNext(replace, { verb: 'delete' })
-  await expect(createProject().node('remove.js')).rejects.toThrow('409')
-  expect(await names('configmaps')).toContain(NAME)
+test('an update refuses a name that would change its URL', { timeout: 120_000 }, async () => {
+  await startSampleCluster()
+  const project = createProject()
+  project.edit('app.js', `update('${NAME}'`, "update('../secrets/db'")
+  await expect(project.node('app.js')).rejects.toThrow('Invalid name')
+})
+
+describe('the README', { timeout: 120_000 }, () => {
+  const README = '../../README.md'
+
+  test('has a program that runs twice under lag', async () => {
+    const { server } = await startSampleCluster({ tls: true })
+    server.control.lag(200)
+    const project = createProject(README)
+    for (const run of [1, 2]) expect(await project.node('app.mjs'), `run ${run}`).toEqual({ stdout: '1\n', stderr: '' })
+  })
+
+  test('has a test that passes', async () => {
+    expect(await createProject(README).runTests()).toMatchObject({ numPassedTests: 1, numFailedTests: 0 })
+  })
+
+  test('has a test that fails without the session', async () => {
+    const project = createProject(README)
+    project.edit('app.mjs', 'attachFreshRead(http, client)', 'http.defaults.baseURL = client.baseURL')
+    project.edit('app.test.mjs', 'lag(200)', 'lag(60_000)')
+    expect(JSON.stringify(await project.runTests())).toContain('expected +0 to be 1')
+  })
 })

@@ -1,4 +1,4 @@
-// Checks what the README repeats from the manual. test/guides/samples.slow.test.ts runs its samples.
+// Checks what the README repeats from the manual. test/guides/quick-start.slow.test.ts runs its samples.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { toString } from 'mdast-util-to-string'

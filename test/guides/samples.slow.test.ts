@@ -105,7 +105,6 @@ describe('the samples in the READMEs and docs/', () => {
   test('include programs and tests that run', () => {
     expect(programs.map(({ page }) => page)).toEqual(
       expect.arrayContaining([
-        'README.md',
         'docs/everyday-tasks.md',
         'docs/testing/writing-tests.md',
         'docs/client/retries.md',
@@ -113,12 +112,7 @@ describe('the samples in the READMEs and docs/', () => {
       ]),
     )
     expect(suites.map(({ page }) => page)).toEqual(
-      expect.arrayContaining([
-        'README.md',
-        'docs/testing/writing-tests.md',
-        'docs/testing/setup.md',
-        'docs/testing/explore.md',
-      ]),
+      expect.arrayContaining(['docs/testing/writing-tests.md', 'docs/testing/setup.md', 'docs/testing/explore.md']),
     )
   })
 
@@ -136,12 +130,6 @@ describe('the samples in the READMEs and docs/', () => {
     const sample = suites.find(({ code }) => code.includes('without this line'))!
     // The longer lag keeps the read stale on a slow machine.
     const code = sample.code.replace(/^.*without this line.*$/m, '').replace(/lag\(\d+\)/, 'lag(60_000)')
-    await declareFailingSuite({ ...sample, code }, 'expected [] to match object')
-  })
-
-  describe("the README's test, without the session", async () => {
-    const sample = suites.find(({ page }) => page === 'README.md')!
-    const code = sample.code.replace('attachFreshRead(http, session)', '').replace(/lag\(\d+\)/, 'lag(60_000)')
     await declareFailingSuite({ ...sample, code }, 'expected [] to match object')
   })
 })

@@ -1,5 +1,6 @@
 // The installation routes of docs/guides/install.md.
 import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
 import { cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { runEtcd } from '../../support/real-server/run-etcd.ts'
@@ -132,11 +133,10 @@ function verifyReadmeTest(project: Project, { tarballs }: Sources): void {
   const packages = names.map((name) => tarballs.find((file) => basename(file) === basename(name)) ?? name)
   removeFiles(project)
   writeFileSync(join(project.directory, 'package.json'), '{}')
-  const sample = samplesOf('README.md').find(({ code }) => code.includes("from 'vitest'"))!
-  writeFileSync(join(project.directory, 'fresh.test.ts'), sample.code)
+  followGuide('../../README.md', project.directory)
   project.run('npm', 'install', ...packages)
   project.run('vitest', 'run')
-  assert.equal(runAsDocumented(project, 'README.md').trim(), '1')
+  assert.equal(project.run('freshread', 'run', '--', 'node', 'app.mjs').trim(), '1')
 
   followGuide('../quick-start.md', project.directory)
   project.run('npm', 'pkg', 'set', 'type=module')

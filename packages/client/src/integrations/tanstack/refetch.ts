@@ -5,7 +5,7 @@ import { isSettling, restartRead } from './query-function.ts'
 import { retryUnless } from './retry.ts'
 
 export function checkQueryClient(owner: string, queryClient: QueryClient): void {
-  if (queryClient?.getQueryCache && isSupported(queryClient)) return
+  if (typeof queryClient?.getQueryCache === 'function' && isSupported(queryClient)) return
   throw new TypeError(`${owner}: expected a QueryClient of TanStack Query 5.91.2 or later`)
 }
 

@@ -90,10 +90,17 @@ it("does not retry a deleted object's 404, but keeps the retry policy for other 
   unsubscribe()
 })
 
-it('names the required version when given a QueryClient of version 4', () => {
-  expect(() => freshMutation(Object.assign(queryClient, { getLogger() {} }), maps, async () => {})).toThrow(
-    '5 or later',
-  )
+it('names the required version when given an older QueryClient', () => {
+  class OldCache {
+    build = () => ({ isStale() {} })
+  }
+  const old = { getQueryCache: () => new OldCache() } as never
+  expect(() => freshMutation(old, maps, async () => {})).toThrow('5.91.2 or later')
+})
+
+it("leaves no query behind when it checks the library's version", () => {
+  freshMutation(queryClient, maps, async () => {})
+  expect(queryClient.getQueryCache().getAll()).toEqual([])
 })
 
 it('has different keys for clusters that a header selects', () => {
