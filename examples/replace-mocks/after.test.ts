@@ -12,34 +12,34 @@ async function storedSettings(server: KubeServer) {
   return (await server.dump('configmaps')).find(({ metadata }) => metadata.namespace === 'shop')?.['data']
 }
 
-test('creates the ConfigMap on first use', async ({ kube, expect }) => {
-  await kube.load(shop)
+test('creates the ConfigMap on first use', async ({ kube: server, expect }) => {
+  await server.load(shop)
 
   await saveSetting('shop', 'theme', 'dark')
 
-  expect(await storedSettings(kube)).toEqual({ theme: 'dark' })
+  expect(await storedSettings(server)).toEqual({ theme: 'dark' })
 })
 
-test('keeps the other settings, and writes once', async ({ kube, expect }) => {
-  await kube.load(settings)
+test('keeps the other settings, and writes once', async ({ kube: server, expect }) => {
+  await server.load(settings)
 
   await saveSetting('shop', 'theme', 'dark')
 
-  expect(await storedSettings(kube)).toEqual({ language: 'en', theme: 'dark' })
-  expect(kube.journal.writes()).toMatchObject([{ verb: 'update', resource: 'configmaps', name: 'settings' }])
+  expect(await storedSettings(server)).toEqual({ language: 'en', theme: 'dark' })
+  expect(server.journal.writes()).toMatchObject([{ verb: 'update', resource: 'configmaps', name: 'settings' }])
 })
 
-test('writes nothing if it may not read', async ({ kube, expect }) => {
-  await kube.load(shop)
-  kube.control.failNext({ status: 403, reason: 'Forbidden', match: { verb: 'get', resource: 'configmaps' } })
+test('writes nothing if it may not read', async ({ kube: server, expect }) => {
+  await server.load(shop)
+  server.control.failNext({ status: 403, reason: 'Forbidden', match: { verb: 'get', resource: 'configmaps' } })
 
   await expect(saveSetting('shop', 'theme', 'dark')).rejects.toMatchObject({ code: 403 })
 
-  expect(kube.journal.writes()).toEqual([])
+  expect(server.journal.writes()).toEqual([])
 })
 
-test('rejects an invalid key', async ({ kube, expect }) => {
-  await kube.load(shop)
+test('rejects an invalid key', async ({ kube: server, expect }) => {
+  await server.load(shop)
 
   const error = await saveSetting('shop', 'two words', 'dark').catch((error) => error)
 
