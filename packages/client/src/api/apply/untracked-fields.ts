@@ -4,7 +4,7 @@
  */
 import { type FieldSet, childKeys, isMember } from '../../lib/field-set.ts'
 import { CLIENT_SIDE_APPLY } from '../values/field-conflicts.ts'
-import type { ManagedFields } from './managed-fields.ts'
+import type { ManagedFields } from '../resource/managed-fields.ts'
 
 /** The manager to which the server assigns all existing fields when it starts to track an object's `managedFields`. */
 export const UNTRACKED = 'before-first-apply'

@@ -6,7 +6,7 @@ import {
   findLeaf,
   managedFieldsOf,
   writtenValueAt,
-} from '../../api/apply/managed-fields.ts'
+} from '../../api/resource/managed-fields.ts'
 import { childKeys } from '../../lib/field-set.ts'
 import { isRecord } from '../../lib/validate.ts'
 import { isEqualJson } from '../../protocol/json.ts'
