@@ -100,6 +100,13 @@ it.each<[number, string, () => unknown]>([
   [422, 'replaces a whole list', () => deployments.patch(name, { spec: { template: template({ name }) } }, 'merge')],
   [422, "Pass dryRun: 'All'", () => maps.update(body, { dryRun: true })],
   [400, '"stringData"', () => open('v1', 'secrets').create({ ...body, data: { password: 'not base64!' } })],
+  [400, '"data.b" must be base64', () => open('v1', 'secrets').create({ ...body, data: { a: 'YQ\n==', b: 'YQ' } })],
+  [400, '"data.b" must be base64', () => open('v1', 'secrets').create({ ...body, data: { a: null, b: 8080 } })],
+  // Such a key may be a line of a private key.
+  [400, 'values of "data"', () => open('v1', 'secrets').create({ ...body, data: { ['aB'.repeat(30)]: '=' } })],
+  [400, '"binaryData.a" must be base64', () => maps.update({ ...body, binaryData: { a: 'plain text' } })],
+  [400, '"data.b" with String()', () => maps.update({ ...body, data: { a: '1', b: true } })],
+  [400, '"data.b" must be a string', () => maps.update({ ...body, data: { a: '1', b: {} } })],
   [415, 'The patch is missing', () => maps.patch(name)],
   [422, '"~1"', () => maps.patch(name, [{ op: 'add', path: '/metadata/labels/a.b/c', value: 'd' }], 'json')],
   [422, 'Omit "force"', () => maps.patch(name, {}, 'merge', { force: true })],

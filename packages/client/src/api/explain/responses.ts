@@ -3,6 +3,7 @@ import { fieldsOf } from '../../lib/thrown.ts'
 import { isRecord } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { KubeError } from '../kube-error.ts'
+import { isNotBase64, ofBadKey } from './data-keys.ts'
 import { selectorRemedy, unknownFieldRemedy } from './selectors.ts'
 import { isBuiltInGroup } from './unknown-resource.ts'
 
@@ -83,7 +84,7 @@ function strategyRemedy(
 
 function valueRemedy(
   { message }: KubeError,
-  { query = {} }: Sent,
+  { query = {}, body }: Sent,
   { resource, subresource }: RequestInfo,
 ): string | undefined {
   if (/resourceVersion should not be set|managedFields must be nil/.test(message)) {
@@ -102,11 +103,14 @@ function valueRemedy(
   if (subresource === 'log' && /^(parsing time|strconv\.ParseInt)/.test(message)) {
     return 'Pass a Date as "sinceTime", and whole numbers as "sinceSeconds", "tailLines" and "limitBytes"'
   }
-  if (resource === 'secrets' && message.includes('illegal base64 data')) {
-    return 'The values of "data" must be base64. Put plain text in "stringData"'
+  const [encoded, plain] = resource === 'secrets' ? ['data', 'stringData'] : ['binaryData', 'data']
+  const hasData = resource === 'secrets' || resource === 'configmaps'
+  if (hasData && /illegal base64 data|unmarshal (number|bool) .* type \[]uint8/.test(message)) {
+    const key = ofBadKey(body, [encoded], isNotBase64) || `s of "${encoded}"`
+    return `The value${key} must be base64. Put plain text in "${plain}"`
   }
   // Match on the field's name, because the value in the message may be redacted.
-  if (message.includes(resource === 'secrets' ? ' .data.' : ' .binaryData.') && message.includes('expected string')) {
+  if (message.includes(` .${encoded}.`) && message.includes('expected string')) {
     return "Each value must be base64. Convert a Buffer with toString('base64'), and other values with Buffer.from(String(value)).toString('base64')"
   }
   if (
@@ -114,12 +118,14 @@ function valueRemedy(
       message,
     )
   ) {
-    return 'Convert the value with String(), or quote it in YAML'
+    const key = hasData ? ofBadKey(body, [plain], (value) => /number|boolean/.test(typeof value)) : ''
+    return `Convert the value${key} with String(), or quote it in YAML`
   }
   if (/cannot unmarshal string into Go struct field \S+ of type int/.test(message))
-    return 'Convert the value with Number()'
+    return 'Convert the value with Number(), or unquote it in YAML'
   if (/cannot unmarshal (object|array) into Go struct field \S+[dD]ata\S* of type (string|\[]uint8)/.test(message)) {
-    return "Each value must be a string. Convert a Buffer with toString('base64'), and an object with JSON.stringify()"
+    const key = ofBadKey(body, [plain, encoded], (value) => typeof value === 'object')
+    return `The value${key} must be a string. Convert a Buffer with toString('base64'), and an object with JSON.stringify()`
   }
   return undefined
 }
