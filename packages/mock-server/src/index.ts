@@ -70,7 +70,7 @@ export type {
 export type { ClusterDelays, ClusterOptions, Delay, NodeOptions } from './cluster/options.ts'
 
 // Caches and faults.
-export type { CacheStatus } from './control/cache-status.ts'
+export type { CacheStatus, ServedResource } from './control/cache-status.ts'
 export type { CompactOptions, Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
 export type { FaultResponse } from './control/faults/fault-response.ts'
 export type { FaultResponder } from './control/faults/faults.ts'

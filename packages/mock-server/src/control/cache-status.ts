@@ -27,6 +27,27 @@ export interface CacheStatus {
   }
 }
 
+/** A resource that the server serves, whether or not its cache is in use. */
+export interface ServedResource {
+  /** A name such as `pods` or `deployments.apps`. */
+  readonly resource: string
+  /**
+   * How the resource is stored. It is `direct` without a watch cache, as for Events. It is `none` if the resource has no
+   * storage of its own, as for TokenReviews and the second API group of Events.
+   */
+  readonly storage: 'cached' | 'direct' | 'none'
+}
+
+/** Lists each resource once, whatever its number of versions. */
+export function servedResourcesOf(resources: readonly Resource[]): readonly ServedResource[] {
+  const storageKeys = new Set<string>()
+  return [...new Map(resources.map((each) => [qualifiedName(each), each]))].map(([resource, each]) => {
+    if (!each.verbs.includes('watch') || storageKeys.has(each.storageKey)) return { resource, storage: 'none' }
+    storageKeys.add(each.storageKey)
+    return { resource, storage: each.strategy.watchCache === false ? 'direct' : 'cached' }
+  })
+}
+
 /** The prefix of a resource's storage keys. */
 export function storagePrefixOf(resource: Resource): string {
   return `/registry${resource.storagePrefix}/`

@@ -1,4 +1,4 @@
-import type { KubeObject } from '@freshread/core'
+import type { KubeObject, Status } from '@freshread/core'
 import type { UserInfo } from '../../lib/auth/users.ts'
 
 /** An HTTP request, independent of the host adapter (such as Node's HTTP server or `fetch`) that received it. */
@@ -75,6 +75,8 @@ export interface KubeResponse {
   readonly object?: KubeObject
   /** Set if the body is a watch stream. An event is then never split across chunks. */
   readonly isWatch?: true | undefined
+  /** Returns the Status of the ERROR event that the watch has sent, if any. */
+  readonly watchError?: (() => Status | undefined) | undefined
   /** Whether the body is a log stream with `follow=true`. Like a watch, such a stream can stay idle indefinitely. */
   readonly isFollowed?: boolean | undefined
   /** Set if an injected fault drops this response. The host must close the connection without sending anything. */

@@ -1,4 +1,4 @@
-import type { Clock, ReadTrace, Watch, WatchEvent } from '@freshread/core'
+import type { Clock, ReadTrace, Status, Watch, WatchEvent } from '@freshread/core'
 import { newResourceExpired, startTimer, toError } from '@freshread/core/apiserver'
 import { concatBytes } from '../../lib/concat-bytes.ts'
 import type { Resource } from '../resources/resource.ts'
@@ -52,6 +52,13 @@ export function respondWatch(
   const timing = options.trace && serverTiming(options.trace)
   const { clock } = context
   const encoder = new WatchEncoder(resource, format, () => clock.now())
+  const body = new WatchBody(watch, encoder, clock, {
+    compress,
+    isWatchList: options.isWatchList,
+    timeoutMs: options.timeoutMs,
+    observer: options.observer,
+    onEnd: options.onEnd,
+  })
   return {
     status: 200,
     headers: responseHeaders(context, {
@@ -60,13 +67,8 @@ export function respondWatch(
       ...(compress && { 'content-encoding': 'gzip', vary: 'Accept-Encoding' }),
     }),
     isWatch: true,
-    body: new WatchBody(watch, encoder, clock, {
-      compress,
-      isWatchList: options.isWatchList,
-      timeoutMs: options.timeoutMs,
-      observer: options.observer,
-      onEnd: options.onEnd,
-    }),
+    watchError: () => body.error,
+    body,
   }
 }
 
@@ -93,6 +95,8 @@ interface WatchBodyOptions {
 
 /** Streams events from a watch to a sink, and respects backpressure. */
 export class WatchBody implements BodyStream {
+  /** The Status of the ERROR event, once it has been sent. */
+  error: Status | undefined
   readonly #watch: Watch
   readonly #encoder: WatchEncoder
   readonly #clock: Clock
@@ -218,6 +222,7 @@ export class WatchBody implements BodyStream {
     const bytes = this.#encoder.frame(event)
     const { observer } = this.#options
     observer?.sent(bytes.length)
+    if (event.type === 'ERROR') this.error = event.status
     if (event.type === 'BOOKMARK' && event.initialEventsEnd) {
       this.#hasEndedInitialEvents = true
       observer?.initialEventsEnd()

@@ -418,7 +418,7 @@ function failWatch(response: KubeResponse, { status }: StatusError): KubeRespons
     sink.end()
   }
   const body = { start, drain() {}, cancel() {} }
-  return { status: 200, headers: { 'content-type': 'application/json' }, body, isWatch: true }
+  return { status: 200, headers: { 'content-type': 'application/json' }, body, isWatch: true, watchError: () => status }
 }
 
 /** Builds a write from another client that would conflict with this request. Returns `undefined` if none is possible. */

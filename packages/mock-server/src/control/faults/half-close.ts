@@ -5,3 +5,6 @@
 
 /** Maps a request's signal to the function that makes its host drop the connection once it is half-closed. */
 export const dropOnHalfClose: WeakMap<AbortSignal, () => void> = new WeakMap()
+
+/** Maps a request's signal to a function that returns whether its connection is half-closed. */
+export const isHalfClosed: WeakMap<AbortSignal, () => boolean> = new WeakMap()

@@ -1,3 +1,4 @@
+import type { Status } from '@freshread/core'
 import type { JournalEntry } from './journal.ts'
 
 /** The versions that a request found at one moment. */
@@ -17,6 +18,12 @@ export interface EntryDetails {
   after?: RequestVersions
   /** True if an injected fault or a schedule replaced the server's response. */
   isInjected?: boolean
+  /** True if the client had aborted the request, or closed its side of the connection, before the response. */
+  isAbandoned?: boolean
+  /** Whether a watch, a followed log or a WebSocket is still open. Undefined for any other response. */
+  isOpen?: boolean
+  /** The Status of the ERROR event that ended a watch. */
+  watchError?: Status | undefined
   /** The response's `Retry-After` header. */
   retryAfter?: string | undefined
   /** The id of the earlier request that this one repeats, at the time that its `Retry-After` asked for. */

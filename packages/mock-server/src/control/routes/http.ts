@@ -14,7 +14,7 @@ import { FAIL_NAMES, FAIL_NEXT_NAMES, MATCH_NAMES } from '../faults/request-faul
 import { THROTTLE_NAMES } from '../faults/throttle.ts'
 import { respondDashboard, type DashboardTarget } from './dashboard-routes.ts'
 import type { KeptBody } from '../journal/exchanges.ts'
-import { ServerEventStream } from './server-events.ts'
+import { ServerEventStream, type ServerEventSources } from './server-events.ts'
 import { JOURNAL_FIELDS, type Journal } from '../journal/journal.ts'
 
 /**
@@ -24,7 +24,7 @@ import { JOURNAL_FIELDS, type Journal } from '../journal/journal.ts'
 export const CONTROL_PREFIX = '/_freshread/'
 
 /** The parts of a server that the control routes use. */
-export interface Controlled extends DashboardTarget {
+export interface Controlled extends DashboardTarget, ServerEventSources {
   readonly clock: Clock
   readonly control: Control
   readonly clusterControls: Cluster

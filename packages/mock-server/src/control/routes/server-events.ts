@@ -1,10 +1,10 @@
 import type { Clock, TimerHandle } from '@freshread/core'
 import { toError } from '@freshread/core/apiserver'
 import type { BodySink, BodyStream } from '../../apiserver/wire/message.ts'
-import type { CacheStatus } from '../cache-status.ts'
+import type { CacheStatus, ServedResource } from '../cache-status.ts'
 import type { Control, ControlState } from '../control.ts'
 import type { ReportedEntry } from '../journal/details.ts'
-import { reported } from '../journal/entry.ts'
+import { accessOf, reported } from '../journal/entry.ts'
 import type { Journal, JournalEntry } from '../journal/journal.ts'
 
 /**
@@ -17,7 +17,9 @@ export interface ServerEvent {
   readonly state: ControlState
   /** The status of all caches. Present only if one of them has changed. */
   readonly caches?: readonly CacheStatus[]
-  /** Requests that have arrived or completed. */
+  /** All served resources. Present only if they have changed. */
+  readonly resources?: readonly ServedResource[]
+  /** Requests that have arrived, received their response, or ended their stream. */
   readonly journal?: readonly ReportedEntry[]
   /** The requests with a lower id have left the journal, because it was cleared or full. */
   readonly firstId: number
@@ -30,6 +32,7 @@ export interface ServerEventSources {
   readonly clock: Clock
   readonly control: Control
   readonly journal: Journal
+  servedResources(): readonly ServedResource[]
 }
 
 /**
@@ -49,9 +52,11 @@ export class ServerEventStream implements BodyStream {
   /** The last state that was sent, as JSON. */
   #state = ''
   #caches = ''
+  #resources = ''
   #firstId = 0
   #lastId = 0
-  #pendingEntries: readonly JournalEntry[] = []
+  /** The entries that can still change, each with the phase in which it was last sent. */
+  readonly #unfinished = new Map<JournalEntry, Phase>()
   #isFull = false
   #isClosed = false
 
@@ -105,31 +110,50 @@ export class ServerEventStream implements BodyStream {
     const { clock, control } = this.#sources
     const state = await control.state()
     const caches = control.caches()
+    const resources = this.#sources.servedResources()
     const journal = this.#changedEntries().map(reported)
     const firstId = this.#sources.journal.entries()[0]?.id ?? this.#lastId + 1
     const { dropped } = this.#sources.journal
-    const serialized = { state: JSON.stringify(state), caches: JSON.stringify(caches) }
+    const serialized = {
+      state: JSON.stringify(state),
+      caches: JSON.stringify(caches),
+      resources: JSON.stringify(resources),
+    }
     const isSame = serialized.state === this.#state && serialized.caches === this.#caches && firstId === this.#firstId
-    if (isSame && journal.length === 0) return undefined
+    if (isSame && serialized.resources === this.#resources && journal.length === 0) return undefined
     const event = {
       time: clock.now(),
       state,
       firstId,
       dropped,
       ...(serialized.caches !== this.#caches && { caches }),
+      ...(serialized.resources !== this.#resources && { resources }),
       ...(journal.length > 0 && { journal }),
     }
     this.#firstId = firstId
     this.#state = serialized.state
     this.#caches = serialized.caches
+    this.#resources = serialized.resources
     return event
   }
 
   #changedEntries(): readonly JournalEntry[] {
     const added = this.#sources.journal.since(this.#lastId)
-    const completed = this.#pendingEntries.filter(({ status }) => status !== 0)
+    const advanced = [...this.#unfinished].filter(([entry, sent]) => phaseOf(entry) !== sent).map(([entry]) => entry)
+    const changed = [...advanced, ...added]
     this.#lastId = added.at(-1)?.id ?? this.#lastId
-    this.#pendingEntries = [...this.#pendingEntries, ...added].filter(({ status }) => status === 0)
-    return [...completed, ...added]
+    for (const entry of changed) {
+      const phase = phaseOf(entry)
+      if (phase === 'finished') this.#unfinished.delete(entry)
+      else this.#unfinished.set(entry, phase)
+    }
+    return changed
   }
+}
+
+type Phase = 'pending' | 'streaming' | 'finished'
+
+function phaseOf(entry: JournalEntry): Phase {
+  if (entry.status === 0) return 'pending'
+  return accessOf(entry)?.details.isOpen ? 'streaming' : 'finished'
 }

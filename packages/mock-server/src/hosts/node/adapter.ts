@@ -3,7 +3,7 @@ import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import type { Writable } from 'node:stream'
 import { MAX_BODY_BYTES, type BodyStream, type KubeRequest, type KubeResponse } from '../../apiserver/wire/message.ts'
 import { repeatedHeadersOf } from '../../apiserver/wire/repeated-headers.ts'
-import { dropOnHalfClose } from '../../control/faults/half-close.ts'
+import { dropOnHalfClose, isHalfClosed } from '../../control/faults/half-close.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 
 /** A request from node:http or from node:http2's compatibility API. */
@@ -71,8 +71,10 @@ export function disconnectSignal(response: OutgoingResponse): AbortSignal {
   response.on('close', () => {
     if (!response.writableEnded) controller.abort()
   })
-  if (!('stream' in response))
+  if (!('stream' in response)) {
     dropOnHalfClose.set(controller.signal, () => onHalfClose(response, () => response.destroy()))
+    isHalfClosed.set(controller.signal, () => response.req.socket.readableEnded)
+  }
   return controller.signal
 }
 
