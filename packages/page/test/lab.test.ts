@@ -370,3 +370,71 @@ describe.skipIf(!hasBrowser)('edits and links', () => {
     expect(await violations('#panel')).toEqual([])
   })
 })
+
+describe.skipIf(!hasBrowser)('what the lab says', () => {
+  it.each(['v1: 2 crash', ' v1:2  crash '])('plays the schedule %j', async (schedule) => {
+    const lab = await openLab(labLink('controller/fetch', { schedule }))
+    await run(lab)
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
+  })
+
+  it.each([
+    ['Scenario', 'herd', 'Code'],
+    ['Scenario', 'herd', 'Timed controls'],
+    ['Client', 'fetch', 'Code'],
+  ])('does not undo a change of the %s to %s in %s', async (name, value, label) => {
+    const { page } = await openLab('lab/write-then-list/axios')
+    const editor = page.getByRole('textbox', { name: label })
+    await editor
+      .getByText(/freeze|axios/)
+      .first()
+      .waitFor()
+    await page.getByRole('combobox', { name }).selectOption(value)
+    await editor
+      .getByText(/failNext|Array\.from|fetch/)
+      .first()
+      .waitFor()
+    const text = await editor.innerText()
+    await editor.press('x')
+    await editor.press('Control+z')
+    await editor.press('Control+z')
+    expect(await editor.innerText()).toBe(text)
+  })
+
+  it('waits in until() for a time after the last control', async () => {
+    const code = "await until(1.5); console.log('done')"
+    const lab = await openLab(labLink('write-then-list/fetch', { code, meanwhile: '0.1 thaw' }))
+    await run(lab)
+    const time = await lab.page.getByRole('region', { name: PLAIN }).locator('.said .at').textContent()
+    expect(time).toMatch(/^(1\.[5-9]|[2-9]\.|\d\d+\.)\d+ s$/)
+  })
+
+  it("shows each control, on the code's clock", async () => {
+    // The slow controls of second 0 must not use up the time before the next one.
+    const meanwhile = `${'0 restart\n'.repeat(5)}1 freeze\n600 thaw`
+    const lab = await openLab(labLink('write-then-list/fetch', { code: "await until(1); console.log('a')", meanwhile }))
+    await run(lab)
+    const side = lab.page.getByRole('region', { name: SESSION })
+    expect(await side.locator('li > :last-child').allTextContents()).toEqual([
+      ...Array(5).fill('control: 0 restart'),
+      'control: 1 freeze',
+      'a',
+      'control: 600 thaw (early, because the code has ended)',
+    ])
+    expect(await side.locator('.at').nth(5).textContent()).toMatch(/^\d+\.\d+ s$/)
+  })
+
+  it('warns after a reload only of code that came from a link', async () => {
+    const { page } = await openCode('// theirs')
+    const code = page.getByRole('textbox', { name: 'Code' })
+    const warning = page.getByText('This code came from a link')
+    await warning.waitFor()
+    await page.reload()
+    await warning.waitFor()
+    await code.fill('// mine')
+    await page.waitForURL(/mine/)
+    await page.reload()
+    await code.getByText('// mine').waitFor()
+    expect(await warning.count()).toBe(0)
+  })
+})

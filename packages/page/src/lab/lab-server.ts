@@ -1,5 +1,6 @@
 import { createKubeServer, type JournalEntry, type KubeServer } from '@freshread/mock-server'
 import { ensureOk } from '../cluster.ts'
+import { parseSchedule, printSchedule, splitEvent } from './schedule.ts'
 import { json } from './variables.ts'
 
 /** An API server in memory, and its replica. It serves one side of one run. */
@@ -22,7 +23,10 @@ export class LabServer {
 
   /** Injects faults by request number. The lab simulates a crash itself, so the server only has to lose that request. */
   schedule(schedule: string): void {
-    this.#server.control.schedule(schedule.replaceAll(/\bcrash\b/g, 'lost'))
+    const events = parseSchedule(schedule).map((event) =>
+      splitEvent(event).kind === 'crash' ? { ...event, name: 'lost' } : event,
+    )
+    this.#server.control.schedule(printSchedule(events))
   }
 
   /** Whether the latest such GET lacked an earlier write. Only the journal knows that. */

@@ -5,11 +5,14 @@ import type { Client, Experiment } from './scenarios.ts'
 
 /** An experiment with the user's edits. */
 interface Draft extends Shown {
-  /** Stays the same through edits. The history entries that show this draft have it as their state. */
+  /** Stays the same through edits. The history entries that show this draft have it in their state. */
   readonly id: string
   /** Whether a link supplied changes that the user may not have read. */
   readonly isFromLink?: boolean
 }
+
+/** The state of a history entry. It outlives a reload, and no link can set it. */
+type EntryState = Pick<Draft, 'id' | 'isFromLink'>
 
 /** The lab's edits and results. They outlive its tab, and the URL always links to the shown experiment. */
 export class LabState {
@@ -40,18 +43,18 @@ export class LabState {
   followUrl(): void {
     const [, link] = /^#lab(\/.*|)$/s.exec(location.hash) ?? []
     if (link === undefined) return
-    const id = typeof history.state === 'string' ? history.state : newId()
+    const { id = newId(), isFromLink = true } = (history.state ?? {}) as Partial<EntryState>
     if (link === '' || id === this.shown.value.id) return this.edit({})
     const linked = fromLink(link)
     const latest = this.#latest.get(id)
-    this.#switchTo(latest ?? { ...linked, id, isFromLink: isChanged(linked) })
-    history.replaceState(id, '', latest && this.fragment)
+    this.#switchTo(latest ?? { ...linked, id, isFromLink: isFromLink && isChanged(linked) })
+    this.#saveEntry(latest && this.fragment)
   }
 
   edit(changes: Partial<Experiment>): void {
     const isEdited = changes.code !== undefined
     this.shown.value = { ...this.shown.value, ...changes, linkError: undefined, ...(isEdited && { isFromLink: false }) }
-    history.replaceState(this.shown.value.id, '', this.fragment)
+    this.#saveEntry(this.fragment)
   }
 
   /** Opens a scenario with its earlier edits. Edited code keeps the client that it was written for. */
@@ -72,6 +75,11 @@ export class LabState {
     const { scenario, client, id } = this.shown.value
     this.#switchTo({ ...shownOf(scenario, client), id })
     this.edit({})
+  }
+
+  #saveEntry(url: string | undefined): void {
+    const { id, isFromLink = false } = this.shown.value
+    history.replaceState({ id, isFromLink } satisfies EntryState, '', url)
   }
 
   #switchTo(next: Draft): void {

@@ -26,7 +26,7 @@ export function Lab(): JSX.Element {
       runner.stop()
     }
   }, [])
-  const { scenario, client, code, meanwhile, schedule, linkError, isFromLink } = shown.value
+  const { id, scenario, client, code, meanwhile, schedule, linkError, isFromLink } = shown.value
   const { about } = SCENARIOS[scenario]!
   const isRunning = runner.isRunning.value
   const problem = runner.problem.value ?? linkError
@@ -76,7 +76,8 @@ export function Lab(): JSX.Element {
         <p>{isFromLink ? 'This code came from a link. Read it before you run it.' : about}</p>
         {problem !== undefined && <p role="alert">{problem}</p>}
       </div>
-      <div class="lines">
+      {/* Each draft and client gets new editors, so that Undo cannot bring back another one's text. */}
+      <div key={`${id} ${client}`} class="lines">
         <CodeEditor
           label="Code"
           hint={`Variables: ${[CLIENT_VARIABLES[client], ...VARIABLES].join(', ')}. Each side has its own server.`}

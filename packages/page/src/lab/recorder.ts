@@ -1,6 +1,7 @@
 import type { Fetch } from './clients.ts'
 import type { LabServer } from './lab-server.ts'
 import type { Experiment } from './scenarios.ts'
+import { parseSchedule, printSchedule, splitEvent } from './schedule.ts'
 import type { SentRequest, Side, TranscriptEvent, Update } from './transcripts.ts'
 
 /** An endless loop must not send the page more than it can draw, or Stop would not respond. */
@@ -21,12 +22,17 @@ export class Recorder {
   }
 
   say(text: string, isError = false): void {
-    this.#put(this.#count++, { kind: 'said', at: this.#now(), text, isError })
+    this.#put(this.#count++, { kind: 'said', at: this.now(), text, isError })
+  }
+
+  /** Reports a timed control. */
+  control(text: string): void {
+    this.#put(this.#count++, { kind: 'control', at: this.now(), text: `control: ${text}`, isError: false })
   }
 
   end(): void {
     if (this.#inFlight > 0) this.say('The code has ended while a request was in flight. Await each request.', true)
-    this.#report({ kind: 'ended', side: this.#side, at: this.#now() })
+    this.#report({ kind: 'ended', side: this.#side, at: this.now() })
   }
 
   /**
@@ -36,25 +42,26 @@ export class Recorder {
    * @param kill called for a scheduled crash. That request then never settles
    */
   fetchFrom(server: LabServer, { hasReplicas, schedule }: Experiment, kill: () => void): Fetch {
+    const events = parseSchedule(schedule)
     let count = 0
     return async (input, init) => {
       count++
-      const faults = schedule.split(',').flatMap((fault) => (Number.parseInt(fault) === count ? fault.trim() : []))
-      for (const fault of faults) this.say(`schedule: ${fault}`)
+      const faults = events.filter((event) => event.request === count)
+      for (const fault of faults) this.say(`schedule: ${printSchedule([fault])}`)
       const request = new Request(typeof input === 'string' ? new URL(input, location.origin) : input, init)
       const { method, headers, signal } = request
       const { pathname, search } = new URL(request.url)
       const url = pathname + search
       const isReplica = hasReplicas && count % 2 === 0
       const path = url.replace(/^.*?namespaces\/[^/]*\//, '')
-      const sent: SentRequest = { kind: 'sent', at: this.#now(), method, path, isReplica }
+      const sent: SentRequest = { kind: 'sent', at: this.now(), method, path, isReplica }
       const index = this.#count++
       this.#put(index, sent)
       this.#inFlight++
       try {
         const body = await request.text()
         const reply = server.fetch(url, { method, headers, signal, ...(body !== '' && { body }) }, isReplica)
-        if (faults.some((fault) => fault.endsWith(' crash'))) {
+        if (faults.some((fault) => splitEvent(fault).kind === 'crash')) {
           await reply.catch(() => undefined)
           kill()
           return new Promise<never>(() => {})
@@ -67,12 +74,13 @@ export class Recorder {
         return response
       } finally {
         this.#inFlight--
-        this.#put(index, { ...sent, end: this.#now() })
+        this.#put(index, { ...sent, end: this.now() })
       }
     }
   }
 
-  #now(): number {
+  /** The milliseconds since the code started. */
+  now(): number {
     return performance.now() - this.#start
   }
 

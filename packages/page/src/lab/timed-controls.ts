@@ -1,6 +1,7 @@
 import { systemClock } from '@freshread/core'
 import { pause } from '@freshread/core/apiserver'
 import type { LabServer } from './lab-server.ts'
+import type { Recorder } from './recorder.ts'
 
 /** One line of the timed controls. */
 export interface Step {
@@ -22,23 +23,58 @@ export function stepsOf(text: string): Step[] {
   return steps.toSorted((one, other) => one.at - other.at)
 }
 
-/** Settles when all controls up to a time have run. Rejects if the server refuses one of them. */
+/** Settles when a time has come, and the controls up to it have run. Rejects if the server refuses one of them. */
 export type Until = (seconds: number) => Promise<void>
 
-/** Runs the timed controls. Once `ended` aborts, the remaining ones run at once, so that a mistake in them still shows. */
-export function play(server: LabServer, steps: readonly Step[], ended: AbortSignal): Until {
-  const start = performance.now()
-  let snapshot = ''
-  const runStep = async ({ line, operation, isReplica }: Step): Promise<void> => {
-    const route = operation === 'restore' ? `restore?snapshot=${snapshot}` : operation
-    const response = await server.fetch(`/_freshread/${route}`, { method: 'POST' }, isReplica)
-    if (!response.ok) throw new Error(`“${line}”: ${(await response.text()).trim()}`)
-    if (operation === 'snapshot') snapshot = ((await response.json()) as { snapshot: string }).snapshot
+/** Runs the timed controls of one side. */
+export class TimedControls {
+  readonly #server: LabServer
+  readonly #initial: readonly Step[]
+  readonly #later: readonly Step[]
+  #snapshot = ''
+
+  constructor(server: LabServer, steps: readonly Step[]) {
+    this.#server = server
+    this.#initial = steps.filter(({ at }) => at === 0)
+    this.#later = steps.filter(({ at }) => at > 0)
   }
-  let last = Promise.resolve()
-  const scheduled = steps.map((step) => {
-    last = last.then(() => pause(systemClock, step.at - (performance.now() - start), ended)).then(() => runStep(step))
-    return { at: step.at, done: last }
-  })
-  return async (seconds) => scheduled.findLast(({ at }) => at <= seconds * 1000)?.done
+
+  /** Runs the controls of second 0. The clock starts afterwards, so that they cannot use up the code's time. */
+  async prepare(): Promise<void> {
+    for (const step of this.#initial) await this.#run(step)
+  }
+
+  /**
+   * Runs the other controls by the recorder's clock. Once `ended` aborts, the remaining ones run at once, so that a
+   * mistake in them still shows. `until(Infinity)` waits only for the last control.
+   */
+  play(recorder: Recorder, ended: AbortSignal): Until {
+    const reach = async (ms: number): Promise<void> => {
+      // A timer can fire a fraction of a millisecond early.
+      while (recorder.now() < ms && !ended.aborted) await pause(systemClock, ms - recorder.now(), ended)
+    }
+    for (const { line } of this.#initial) recorder.control(line)
+    let last = Promise.resolve()
+    const scheduled = this.#later.map((step) => {
+      last = last.then(async () => {
+        await reach(step.at)
+        recorder.control(recorder.now() < step.at ? `${step.line} (early, because the code has ended)` : step.line)
+        await this.#run(step)
+      })
+      return { at: step.at, done: last }
+    })
+    return async (seconds) => {
+      const ms = seconds * 1000
+      if (Number.isNaN(ms)) throw new TypeError('until: expected the seconds since the start, such as until(2)')
+      await scheduled.findLast(({ at }) => at <= ms)?.done
+      if (ms !== Infinity) await reach(ms)
+    }
+  }
+
+  async #run({ line, operation, isReplica }: Step): Promise<void> {
+    const route = operation === 'restore' ? `restore?snapshot=${this.#snapshot}` : operation
+    const response = await this.#server.fetch(`/_freshread/${route}`, { method: 'POST' }, isReplica)
+    if (!response.ok) throw new Error(`“${line}”: ${(await response.text()).trim()}`)
+    if (operation === 'snapshot') this.#snapshot = ((await response.json()) as { snapshot: string }).snapshot
+  }
 }

@@ -21,9 +21,9 @@ export interface SentRequest {
   served?: string
 }
 
-/** A line of output, such as a `console.log` message or a thrown error. */
+/** A line of output, such as a `console.log` message or a thrown error, or a timed control. */
 export interface OutputLine {
-  readonly kind: 'said'
+  readonly kind: 'said' | 'control'
   readonly at: number
   readonly text: string
   readonly isError: boolean

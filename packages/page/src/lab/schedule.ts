@@ -1,0 +1,1 @@
+export { parseSchedule, printSchedule, splitEvent } from '../../../mock-server/src/control/faults/schedule.ts'
