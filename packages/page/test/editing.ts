@@ -38,7 +38,7 @@ export function configMap(name: string, data?: Record<string, string>, metadata:
 
 /** Opens the Objects tab of a server with these objects. */
 export async function openObjects(objects: readonly object[], resource: string): Promise<Editing> {
-  const editing = await open(await startServer(), objects, 'objects')
+  const editing = await openEditing(await startServer(), objects, 'objects')
   await editing.select(resource)
   return editing
 }
@@ -47,10 +47,15 @@ export async function openObjects(objects: readonly object[], resource: string):
 export async function openWorkloads(workloads: readonly object[]): Promise<Editing> {
   // Some workloads fail on purpose.
   allowWarning(/is stuck/)
-  return open(await startServer({ cluster: DEMO_CLUSTER }), workloads, 'workloads')
+  return openEditing(await startServer({ cluster: DEMO_CLUSTER }), workloads, 'workloads')
 }
 
-async function open({ url, server }: ServedKubeServer, objects: readonly object[], hash: string): Promise<Editing> {
+/** Loads objects into a server, and opens a tab of its dashboard. */
+export async function openEditing(
+  { url, server }: ServedKubeServer,
+  objects: readonly object[],
+  hash: string,
+): Promise<Editing> {
   await server.load(objects)
   if (hash === 'workloads') await server.cluster.settled()
   const dashboard = await openDashboard(url, { hash })

@@ -215,7 +215,8 @@ describe.skipIf(!hasBrowser)('Apply', () => {
     const { metadata, data } = await maps.get('a')
     expect(data).toEqual({ color: 'blue' })
     await button('Apply').click()
-    await outcome.getByText(`Stored as version ${metadata!.resourceVersion}.`).waitFor()
+    await outcome.getByText('Nothing has changed.').waitFor()
+    expect((await maps.get('a')).metadata!.resourceVersion).toBe(metadata!.resourceVersion)
   })
 
   it('saves twice while the cache is frozen', async () => {

@@ -9,6 +9,11 @@ export const STATUS_IGNORED =
 /** The server's copy of a whole rejected structure, such as a pod template, in JSON or Go syntax. */
 const DUMPED_VALUE = /Invalid value: &?[\w.]*\{.*?\}: /g
 
+/** The server could not decode a value, and its message has neither the key nor a remedy. */
+const UNDECODABLE = /cannot unmarshal|illegal base64 data/
+/** The client appends its remedy after the request's method and URL. */
+const REMEDY = /\([A-Z]+ http\S+\)(\. .+)$/s
+
 /**
  * Creates a client for one action. Its writes are journaled and subject to faults, and its reads are neither.
  *
@@ -61,7 +66,9 @@ export function reasonOf(error: unknown): string {
   const message = (isKubeError(error) && error.status?.message) || (error as Error).message
   // The message of throttling or a server's failure rarely says what kind of failure it is.
   const status = isKubeError(error) && (error.code === 429 || error.code >= 500) ? ` (status ${error.code})` : ''
-  return message
+  // The client's other remedies name its own options and methods.
+  const [, remedy = ''] = (UNDECODABLE.test(message) && REMEDY.exec((error as Error).message)) || []
+  return (message + remedy)
     .replace(/^(parseManifests|mergeEdit): /, '')
     .replace(DUMPED_VALUE, '')
     .replace(/\.?\s*$/, `${status}.`)

@@ -1,9 +1,12 @@
 // Describes the values that overwriting a conflict would replace.
 import type { EditConflictError } from '@freshread/client'
 import { structuredPatch } from 'diff'
+import { valueAt } from './fields.ts'
 
 /** The search for the shortest diff is quadratic in the number of added and removed lines. */
 const MAX_EDIT_LENGTH = 2000
+/** A longer value is hard to compare by eye. */
+const MAX_SHORT_LENGTH = 80
 
 /** The changes from a field's stored value to the user's. */
 export interface FieldDiff {
@@ -22,7 +25,7 @@ export function describeConflict({ paths, current, merged }: EditConflictError):
   const diffs: FieldDiff[] = []
   const lines = paths.map((path) => {
     const field = path.join('.')
-    if (field === 'metadata.uid') return 'The object was deleted and created again.'
+    if (field === 'metadata.uid') return 'The object was deleted and created again, or restored from a backup.'
     const stored = valueAt(current, path)
     const diff = stored === undefined ? [] : diffOf(textOf(stored), textOf(valueAt(merged, path)))
     if (diff.length === 0) return `${field}: ${JSON.stringify(stored) ?? 'removed'}`
@@ -32,9 +35,11 @@ export function describeConflict({ paths, current, merged }: EditConflictError):
   return { text: ['your edit conflicts with these changes by another client.', ...lines].join('\n'), diffs }
 }
 
-/** Returns no lines for values of one line, or if the values have too little in common. */
+/** Returns no lines for short values of one line, or if the values have too little in common. */
 function diffOf(stored: string, own: string): readonly string[] {
-  if (!stored.includes('\n') && !own.includes('\n')) return []
+  if (!stored.includes('\n') && !own.includes('\n')) {
+    return stored.length > MAX_SHORT_LENGTH && stored !== own ? [`-${stored}`, `+${own}`] : []
+  }
   const patch = structuredPatch('', '', stored, own, '', '', { context: 2, maxEditLength: MAX_EDIT_LENGTH })
   return patch?.hunks.flatMap(({ oldStart, lines }) => [`@@ line ${oldStart}`, ...lines]) ?? []
 }
@@ -42,13 +47,4 @@ function diffOf(stored: string, own: string): readonly string[] {
 function textOf(value: unknown): string {
   if (typeof value === 'object' && value !== null) return `${JSON.stringify(value, undefined, 2)}\n`
   return String(value ?? '')
-}
-
-/** A path names a list's item by its `name`. */
-function valueAt(value: unknown, [key, ...rest]: readonly string[]): unknown {
-  if (key === undefined || value === undefined || value === null) return value
-  const member: unknown = Array.isArray(value)
-    ? value.find((item: { name?: string } | null) => item?.name === key)
-    : (value as Record<string, unknown>)[key]
-  return valueAt(member, rest)
 }

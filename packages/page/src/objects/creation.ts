@@ -2,7 +2,10 @@ import { isAlreadyExists, isNotFound, type KubeClient, type KubeObject, type Res
 import { parseManifests } from '@freshread/client/yaml'
 import { delay, systemClock } from '@freshread/core'
 import type { Cluster } from '../cluster.ts'
+import { generatedFields } from './assigned-fields.ts'
 import { findStored, reasonOf } from './client.ts'
+import { setValueAt } from './fields.ts'
+import { checkOwners } from './owners.ts'
 import { keyOf, listedResource, listedResources, namedOf, type ListedResource } from './resources.ts'
 
 const CRD_ATTEMPTS = 20
@@ -33,8 +36,10 @@ export class Creation {
     if (manifests.length === 0) throw new TypeError('the text has no objects')
     const done: Created[] = []
     for (const manifest of manifests) {
-      // A copy of a stored object has a version, which the server refuses in a create.
-      Reflect.deleteProperty(manifest.metadata, 'resourceVersion')
+      // A copy of a stored object has these fields, which the server refuses in a create.
+      for (const path of [['metadata', 'resourceVersion'], ...generatedFields(manifest)]) {
+        setValueAt(manifest, path, undefined)
+      }
       try {
         done.push((await this.#findEarlier(manifest, done)) ?? (await this.#create(kube, manifest)))
       } catch (cause) {
@@ -61,6 +66,7 @@ export class Creation {
     const { apiVersion = '', kind = '' } = manifest
     const client = await this.#clientFor(kube, manifest)
     const resource = listedResource(apiVersion, client.name, kind, client.namespace !== '')
+    await checkOwners(kube, manifest, client.namespace)
     const created = { resource, source: JSON.stringify(manifest), object: await client.create(manifest) }
     this.#created.push(created)
     return created

@@ -109,8 +109,8 @@ export class Draft {
     await this.#run('save', async (kube, report) => {
       const resource = this.#resourceIn(kube)
       const { stored, summary } = await (conflict
-        ? overwrite(resource, conflict)
-        : saveText(resource, this.original.value!, this.text.value))
+        ? overwrite(kube, resource, conflict)
+        : saveText(kube, resource, this.original.value!, this.text.value))
       this.#show(stored)
       report(...summary)
     })
@@ -131,14 +131,18 @@ export class Draft {
     return draft
   }
 
-  /** Deletes the object that is shown, and never a successor with its name. Returns true if it is gone already. */
+  /**
+   * Deletes the object that is shown, and never a successor with its name. It discards the unsaved text. Returns true if
+   * the object is gone already.
+   */
   async delete(): Promise<boolean | undefined> {
     return this.#run('delete', async (kube) => {
       const uid = this.original.value!.metadata!.uid!
       await this.#resourceIn(kube).delete(this.object!.name, { preconditions: { uid } })
+      this.#start(this.#savedText)
       const stored = await findStored(this.#cluster, this.resource, this.object!)
       if (stored?.metadata!.uid !== uid) return true
-      if (!this.isUnsaved) this.#show(stored)
+      this.#show(stored)
       return false
     })
   }

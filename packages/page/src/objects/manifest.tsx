@@ -9,6 +9,7 @@ import { DiffView } from './diff-view.tsx'
 import type { Draft } from './draft.ts'
 import { ObjectEvents } from './object-events.tsx'
 import { PodLog } from './pod-log.tsx'
+import { isReplaced } from './replacement.ts'
 import { YamlEditor } from './yaml-editor.tsx'
 import './objects.css'
 
@@ -39,7 +40,7 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
   const views = logView ? ['YAML', 'Events', 'Logs'] : ['YAML', 'Events']
   const title = object?.name ?? draft.label
   const [opened, current] = [original?.metadata, stored?.metadata]
-  const isGone = stored === null || Boolean(opened && current && current.uid !== opened.uid)
+  const isGone = stored === null || Boolean(original && stored && isReplaced(original, stored))
   const hasChanged = !isGone && opened && current && current.resourceVersion !== opened.resourceVersion
   const latest = stored ?? original
   const isNew = !object || (isLoaded && stored === null)
@@ -56,7 +57,8 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
     if (!draft.isUnsaved || confirm(`Discard your unsaved text for ${draft.label}?`)) await draft.reload()
   }
   const remove = async (): Promise<void> => {
-    if (confirm(deletionQuestion(resource.name, draft.label)) && (await draft.delete())) onReplace(undefined)
+    const loss = draft.isUnsaved ? ' Your unsaved text is discarded.' : ''
+    if (confirm(deletionQuestion(resource.name, draft.label) + loss) && (await draft.delete())) onReplace(undefined)
   }
 
   return (
@@ -89,7 +91,7 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
       {isGone && !isBusy && (
         <p class="notice">
           {stored
-            ? 'This object was deleted and created again. Reload shows the new YAML.'
+            ? 'This object was deleted and created again, or restored from a backup. Reload shows the new YAML.'
             : `This object has been deleted.${isNew ? ' Create restores it from this YAML.' : ''}`}
         </p>
       )}

@@ -1,8 +1,11 @@
 // Saves an edited manifest, as docs/client/editing.md describes.
-import { type KubeObject, mergeEdit, type ResourceClient, retryOnConflict } from '@freshread/client'
+import { type KubeClient, type KubeObject, type ResourceClient, retryOnConflict } from '@freshread/client'
 import type { EditConflictError } from '@freshread/client'
 import { parseManifests } from '@freshread/client/yaml'
 import { STATUS_IGNORED } from './client.ts'
+import { differingPaths } from './fields.ts'
+import { checkOwners } from './owners.ts'
+import { mergeUnlessReplaced } from './replacement.ts'
 
 export interface Saved {
   readonly stored: KubeObject
@@ -11,16 +14,21 @@ export interface Saved {
 }
 
 /** Applies the changes between `original` and `text` to the stored object. Throws an `EditConflictError` on a conflict. */
-export function saveText(resource: ResourceClient, original: KubeObject, text: string): Promise<Saved> {
+export function saveText(
+  kube: KubeClient,
+  resource: ResourceClient,
+  original: KubeObject,
+  text: string,
+): Promise<Saved> {
   const [edited, ...others] = parseManifests(text, { strict: true })
   if (!edited || others.length > 0)
     throw new TypeError('the text must have exactly one object. To create objects, use New')
   const pasted = edited.metadata.resourceVersion
   if (!pasted) keepOmittedMetadata(edited, original)
-  return update(resource, original, (current) => {
+  return update(kube, resource, original, (current) => {
     // Against another version, pasted text would undo the changes between the two, as if the user had made them.
     const base = [original, current].find(({ metadata }) => !pasted || metadata!.resourceVersion === String(pasted))
-    if (base) return mergeEdit(base, edited, current)
+    if (base) return mergeUnlessReplaced(base, edited, current)
     throw new TypeError(
       `the text is from resourceVersion ${pasted}, so it could undo later changes. To save it anyway, remove its resourceVersion`,
     )
@@ -41,11 +49,14 @@ function keepOmittedMetadata(manifest: KubeObject, original: KubeObject): void {
 }
 
 /** Saves the user's side of a conflict. A value that has changed again since then causes another conflict. */
-export function overwrite(resource: ResourceClient, conflict: EditConflictError): Promise<Saved> {
-  return update(resource, conflict.current, (current) => mergeEdit(conflict.current, conflict.merged, current))
+export function overwrite(kube: KubeClient, resource: ResourceClient, conflict: EditConflictError): Promise<Saved> {
+  return update(kube, resource, conflict.current, (current) =>
+    mergeUnlessReplaced(conflict.current, conflict.merged, current),
+  )
 }
 
 function update(
+  kube: KubeClient,
   resource: ResourceClient,
   { metadata }: KubeObject,
   merge: (current: KubeObject) => KubeObject,
@@ -53,6 +64,9 @@ function update(
   return retryOnConflict(async () => {
     const current = await resource.get(metadata!.name!)
     const sent = merge(current)
+    if (differingPaths(sent.metadata!.ownerReferences, current.metadata!.ownerReferences).length > 0) {
+      await checkOwners(kube, sent, resource.namespace)
+    }
     const stored = await resource.update(sent)
     return { stored, summary: summarize(current, sent, stored) }
   })
@@ -60,10 +74,11 @@ function update(
 
 function summarize(current: KubeObject, sent: KubeObject, stored: KubeObject): readonly string[] {
   const version = stored.metadata!.resourceVersion
-  const success = `Stored as version ${version}.`
+  const result =
+    version === current.metadata!.resourceVersion ? 'Nothing has changed.' : `Stored as version ${version}.`
   // The client's own warning misses a nested change, such as one of a condition.
-  if (statusOf(sent) === statusOf(current) || statusOf(stored) !== statusOf(current)) return [success]
-  return [version === current.metadata!.resourceVersion ? 'Nothing has changed.' : success, STATUS_IGNORED]
+  if (statusOf(sent) === statusOf(current) || statusOf(stored) !== statusOf(current)) return [result]
+  return [result, STATUS_IGNORED]
 }
 
 function statusOf(object: KubeObject): string | undefined {
