@@ -1,6 +1,7 @@
 import { delay, systemClock } from '@freshread/core'
-import type { CacheStatus, ControlState, ReportedEntry } from '@freshread/mock-server'
+import type { ControlState, ReportedEntry, ServedResource } from '@freshread/mock-server'
 import { batch, signal, type Signal } from '@preact/signals'
+import { cacheRowsOf, type CacheRow } from './caches/cache-rows.ts'
 import type { Cluster } from './cluster.ts'
 import type { DashboardInfo } from './dashboard-routes.ts'
 import { merged } from './journal/merged.ts'
@@ -15,7 +16,8 @@ export class Live {
   readonly failure: Signal<string | undefined> = signal()
   readonly info: Signal<DashboardInfo | undefined> = signal()
   readonly state: Signal<ControlState | undefined> = signal()
-  readonly caches: Signal<readonly CacheStatus[]> = signal([])
+  readonly resources: Signal<readonly ServedResource[]> = signal([])
+  readonly caches: Signal<readonly CacheRow[]> = signal([])
   /** The requests in the server's journal, oldest first. The array is replaced whenever a request arrives or completes. */
   readonly journal: Signal<readonly ReportedEntry[]> = signal([])
   /** How many older requests the server has dropped from its full journal. */
@@ -42,7 +44,8 @@ export class Live {
             this.#ahead = event.time - Date.now()
             this.track.value.add(event)
             this.state.value = event.state
-            if (event.caches) this.caches.value = event.caches
+            if (event.resources) this.resources.value = event.resources
+            this.caches.value = cacheRowsOf(this.track.value.caches, this.resources.value, event.state)
             this.journal.value = merged(this.journal.value, event)
             this.dropped.value = event.dropped
           })

@@ -39,9 +39,14 @@ export function resourceOf({ group, resource }: JournalEntry): string {
   return group === '' ? resource : `${resource}.${group}`
 }
 
-/** The status that the client received. The journal records 502 for a connection that a schedule broke. */
-export function statusOf({ status, reason }: JournalEntry): number | 'lost' {
-  return reason === 'NoResponse' ? 'lost' : status
+/** The status that the client received. It received none if the connection broke, or if it had given up. */
+export function statusOf({ status, reason, details }: ReportedEntry): number | 'lost' {
+  return reason === 'NoResponse' || details.isAbandoned ? 'lost' : status
+}
+
+/** Whether the client received an error, or no response. */
+export function hasFailed(entry: ReportedEntry): boolean {
+  return entry.status >= 400 || statusOf(entry) === 'lost'
 }
 
 /** How long a read waited. Undefined if that rounds to 0 ms, as when an idle cache only confirms its version. */
@@ -51,11 +56,13 @@ export function waitLabel({ waitedMs = 0 }: Pick<JournalEntry, 'waitedMs'>): str
 
 /** How a read was served, according to the journal. */
 export function servedOf(entry: ReportedEntry): Served {
-  const { status, source, fallback, verb, stale, details } = entry
+  const { source, fallback, verb, stale, details } = entry
+  // A watch has the status 200, and reports a failure in an ERROR event.
+  const status = details.watchError?.code ?? entry.status
   if (status === 0) return 'pending'
   if (status === 429) return 'refused'
   if (details.isInjected) return status < 400 ? 'direct' : 'failed'
-  if (isCacheTimeout(entry)) return 'late'
+  if (status === 504 && source === 'cache' && entry.waitedMs !== undefined) return 'late'
   // A cache or storage also serves the fact that an object does not exist.
   if (status >= 400 && !(status === 404 && source !== undefined)) return 'failed'
   if (fallback === 'true') return 'fallback'
@@ -63,14 +70,6 @@ export function servedOf(entry: ReportedEntry): Served {
   if (waitLabel(entry) !== undefined) return 'waited'
   // The journal records no source for a watch, which starts from the cache.
   return source ?? (verb === 'watch' ? 'cache' : 'direct')
-}
-
-function isCacheTimeout({ verb, status, source, waitedMs, resourceVersion, details }: ReportedEntry): boolean {
-  if (source !== 'cache' || waitedMs === undefined) return false
-  if (verb !== 'watch') return status === 504
-  // A streaming list has the status 200, and reports its 504 in an ERROR event.
-  const { before, after } = details
-  return (after?.cache ?? after?.storage ?? Infinity) < (Number(resourceVersion) || (before.storage ?? 0))
 }
 
 /** The short label of an outcome, as the journal and the legend show it. */

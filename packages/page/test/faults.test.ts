@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { clippedContent } from './clipped-content.ts'
 import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { WIDGETS } from './editing.ts'
 import { LONG_NAME, SECRETS } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -177,5 +178,45 @@ describe.skipIf(!hasBrowser)('faults', () => {
     await button('Remove: Status 503 for the next request').click()
     await active.getByText('None').waitFor()
     expect((await server.fetch(SECRETS)).status).toBe(200)
+  })
+})
+
+describe.skipIf(!hasBrowser)('what the forms offer', () => {
+  it('shows the Retry-After that a 429 gets, and can omit it', async () => {
+    const { url, server } = await startServer()
+    const { page } = await openDashboard(url, { hash: 'faults' })
+    const form = page.getByRole('form', { name: 'Fail requests' })
+    const inject = async (): Promise<string | null> => {
+      await form.getByRole('button').click()
+      await page.getByText('Status 429 for the next request').waitFor()
+      const { headers } = await server.fetch(SECRETS)
+      await page.getByText('The injected 429s are used up').waitFor()
+      return headers.get('retry-after')
+    }
+    expect(await form.getByLabel('Retry-After').getAttribute('placeholder')).toBe('none')
+    await form.getByLabel('Status').selectOption('429')
+    expect(await form.getByLabel('Retry-After').getAttribute('placeholder')).toBe('1')
+    expect(await inject()).toBe('1')
+    await form.getByLabel('Retry-After').fill('0')
+    expect(await inject()).toBeNull()
+  })
+
+  it('lists every served resource before its first request, without starting its cache', async () => {
+    const { url, server } = await startServer()
+    const { page, row, button, openTab } = await openDashboard(url, { hash: 'faults' })
+    await server.load(WIDGETS)
+    const options = page.getByRole('form', { name: 'Fail requests' }).getByLabel('Resource').locator('option')
+    await expect
+      .poll(() => options.allTextContents(), POLL)
+      .toEqual(expect.arrayContaining(['widgets.example.com', 'events', 'tokenreviews.authentication.k8s.io']))
+    await openTab('Caches')
+    expect(await row('events').locator('.state').textContent()).toBe('no cache')
+    await page.getByRole('row', { name: 'widgets' }).getByText('not started').waitFor()
+    server.control.freeze({ resource: 'widgets' })
+    await page.locator('header').getByText('widgets.example.com frozen').waitFor()
+    await button('Thaw widgets.example.com').click()
+    await button('Freeze events').click()
+    await expect.poll(() => page.locator('header .state').allTextContents(), POLL).toEqual(['events frozen'])
+    expect((await server.control.state()).caches).not.toHaveProperty(['widgets.example.com'])
   })
 })

@@ -1,10 +1,12 @@
 // The Journal tab, in Chromium.
 import { FakeClock } from '@freshread/core/testing'
+import type { ServeOptions } from '@freshread/mock-server/http'
+import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { openDashboard, POLL, setUpBrowser, startServer, TIMEOUT_MS } from './dashboard.ts'
 import { answerQuestions } from './editing.ts'
 import { openWithReads } from './reads.ts'
-import { post, SECRETS } from './servers.ts'
+import { DEPLOYMENTS, post, SECRETS } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
 
@@ -193,5 +195,114 @@ describe.skipIf(!hasBrowser)('journal', () => {
     for (let index = 1; index <= 60; index++) await server.fetch(`${SECRETS}/name-${index}`)
     await page.getByRole('grid').getByText('name-60').waitFor()
     expect(await page.getByRole('grid').getByRole('columnheader').count()).toBe(0)
+  })
+})
+
+describe.skipIf(!hasBrowser)('what the server got and did', () => {
+  const outcomeOf = (page: Page): Promise<string | null> =>
+    page.locator('.about dt:text-is("outcome") + dd').textContent()
+
+  async function openJournal(options?: ServeOptions) {
+    const served = await startServer({ journalBodies: true, ...options })
+    const dashboard = await openDashboard(served.url, { hash: 'journal' })
+    const select = (text: string): Promise<void> => dashboard.page.getByRole('grid').getByText(text).click()
+    return { ...served, ...dashboard, select }
+  }
+
+  it('shows a body as it was sent, only indented', async () => {
+    const { server, page, select } = await openJournal()
+    const body = String.raw`{"spec":{"replicas":2.0,"a":[],"a":[9223372036854775807,{ }],"1":"\u0041\",:{"}}`
+    await server.fetch(DEPLOYMENTS, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
+    await select('deployments')
+    expect(await page.getByLabel('Body of the request').textContent()).toBe(String.raw`{
+  "spec": {
+    "replicas": 2.0,
+    "a": [],
+    "a": [
+      9223372036854775807,
+      {}
+    ],
+    "1": "\u0041\",:{"
+  }
+}`)
+  })
+
+  it('shows a watch from an expired version as failed, with its 410', async () => {
+    const { url, server, page, row, select } = await openJournal({ journalBodies: false })
+    await server.control.restart()
+    await (await fetch(`${url}${SECRETS}?watch=true&resourceVersion=1`)).text()
+    await select('watch=true')
+    await expect.poll(() => outcomeOf(page), POLL).toMatch(/^failed with an ERROR event: 410 Expired, too old/)
+    expect(await row('failed').textContent()).toContain('ERROR 410')
+  })
+
+  it('counts a watch once, as failed, if it expires later', async () => {
+    const { server, page, row } = await openJournal()
+    const watch = await server.fetch(`${SECRETS}?watch=true`)
+    await expect.poll(() => page.getByRole('slider').getAttribute('aria-valuemax'), POLL).toBe('1')
+    server.control.dropWatches({ expired: true })
+    await watch.text()
+    await row('failed').waitFor()
+    await server.fetch(SECRETS)
+    await expect.poll(() => page.getByRole('slider').getAttribute('aria-valuemax'), POLL).toBe('2')
+  })
+
+  it.each(['HTTP', 'server.fetch'])('says that a client gave up on a list over %s', async (host) => {
+    const { url, server, page, select } = await openJournal({ tuning: { blockTimeout: TIMEOUT_MS } })
+    server.control.freeze()
+    await post(server, SECRETS, { metadata: { name: 'a' } })
+    const giveUp = new AbortController()
+    const path = `${SECRETS}?kind=slow`
+    const { signal } = giveUp
+    const list = host === 'HTTP' ? fetch(url + path, { signal }) : server.fetch(path, { signal })
+    await select('kind=slow')
+    giveUp.abort()
+    await expect(list).rejects.toThrow('aborted')
+    // The server has noticed the closed connection by the time it responds on a new one.
+    await fetch(`${url}/_freshread/thaw`, { method: 'POST' })
+    await expect.poll(() => outcomeOf(page), POLL).toContain('the client gave up before the response')
+    expect(await page.getByRole('article').getByRole('heading', { level: 2 }).textContent()).toBe('GET lost')
+  })
+
+  it.each([
+    ['watch', ''],
+    ['compressed streaming list', '&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true'],
+  ])('follows an open %s until it ends', async (_, query) => {
+    const { url, server, page, select } = await openJournal({ featureGates: { WatchListCompression: true } })
+    const maps = '/api/v1/namespaces/default/configmaps'
+    const watch = await fetch(`${url}${maps}?watch=true${query}`)
+    await select('watch=true')
+    const stream = page.locator('.about dt:text-is("stream") + dd')
+    await stream.getByText('open').waitFor()
+    for (const name of ['first', 'second']) {
+      await post(server, maps, { metadata: { name } })
+      await page.getByLabel('Body of the response').getByText(`"name": "${name}"`).waitFor()
+    }
+    await watch.body!.cancel()
+    await expect.poll(() => stream.textContent(), POLL).toBe('ended')
+  })
+
+  it("closes a request's pane when another server has a request with its id", async () => {
+    const { url, server, close, page, select } = await openJournal()
+    await server.fetch(`${SECRETS}/before`)
+    await select('before')
+    await page.getByRole('article').waitFor()
+    await close()
+    const next = await startServer({ port: Number(new URL(url).port) })
+    await next.server.fetch(`${SECRETS}/after`)
+    await page.getByRole('grid').getByText('after').waitFor()
+    expect(await page.getByRole('article').count()).toBe(0)
+  })
+
+  it('finds a fallback by its descriptions, and a request by its label selector', async () => {
+    const { server, page } = await openJournal({ tuning: { blockTimeout: 20 } })
+    server.control.freeze()
+    await post(server, SECRETS, { metadata: { name: 'a' } })
+    await server.fetch(`${SECRETS}?labelSelector=app%3Dweb`)
+    await page.getByText('2 of 2 requests').waitFor()
+    for (const words of ['fallback', 'fell back to storage', 'after the cache timed out', 'app=web']) {
+      await page.getByLabel('Filter requests').fill(words)
+      await expect.poll(() => page.locator('.grid .served').allTextContents(), POLL).toEqual(['fallback'])
+    }
   })
 })

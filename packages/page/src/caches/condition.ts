@@ -1,4 +1,4 @@
-import type { CacheStatus } from '@freshread/mock-server'
+import type { CacheRow } from './cache-rows.ts'
 
 /** A cache's state as a CSS class and a label. */
 export type Condition = readonly [how: '' | 'is-late' | 'is-frozen', label: string]
@@ -7,17 +7,17 @@ export type Condition = readonly [how: '' | 'is-late' | 'is-frozen', label: stri
 const MAX_NAMED = 3
 
 /** A cache's state. It is fresh only if it has every change, and will get the next one at once. */
-export function conditionOf({ ready, frozen, pending, lagMs }: CacheStatus): Condition {
+export function conditionOf({ ready, frozen, pending, lagMs, absence }: CacheRow): Condition {
   if (!ready) return ['is-late', 'filling']
   if (frozen) return ['is-frozen', 'frozen']
   if (pending > 0) return ['is-late', 'behind']
-  return lagMs > 0 ? ['is-late', `delayed ${lagMs} ms`] : ['', 'fresh']
+  return lagMs > 0 ? ['is-late', `delayed ${lagMs} ms`] : ['', absence ?? 'fresh']
 }
 
 /** Summarizes all caches, with one label for each state other than fresh. */
-export function summaryOf(caches: readonly CacheStatus[]): readonly Condition[] {
+export function summaryOf(caches: readonly CacheRow[]): readonly Condition[] {
   // A delayed cache falls behind with each write, which must not make the header flicker.
-  const settled = (cache: CacheStatus): Condition => conditionOf(cache.lagMs > 0 ? { ...cache, pending: 0 } : cache)
+  const settled = (cache: CacheRow): Condition => conditionOf(cache.lagMs > 0 ? { ...cache, pending: 0 } : cache)
   const affected = caches.filter((cache) => settled(cache)[0] !== '')
   if (affected.length === 0) return [['', 'caches fresh']]
   const groups = [...Map.groupBy(affected, (cache) => settled(cache)[1]).values()]
@@ -30,7 +30,7 @@ export function summaryOf(caches: readonly CacheStatus[]): readonly Condition[] 
     })
 }
 
-function namesOf(some: readonly CacheStatus[], all: readonly CacheStatus[]): string {
+function namesOf(some: readonly CacheRow[], all: readonly CacheRow[]): string {
   if (some.length === all.length) return 'all caches'
   return some.length > MAX_NAMED ? `${some.length} caches` : some.map(({ resource }) => resource).join(', ')
 }

@@ -28,6 +28,7 @@ type ThrottleForm = Record<Exclude<keyof ThrottleOptions, 'retryAfterSeconds'>, 
 export function Faults(): JSX.Element {
   const { cluster, run } = usePage()
   const outcome = useSignal<Outcome | undefined>(undefined)
+  const chosenStatus = useSignal('')
   const apply = (
     operation: string,
     args: Readonly<Record<string, unknown>>,
@@ -53,7 +54,7 @@ export function Faults(): JSX.Element {
       >
         <label>
           Status
-          <select name="status">
+          <select name="status" onChange={(event) => (chosenStatus.value = event.currentTarget.value)}>
             {STATUSES.map(([code, name]) => (
               <option key={code} value={code}>
                 {code} {name}
@@ -67,7 +68,15 @@ export function Faults(): JSX.Element {
         </label>
         <label>
           Retry-After
-          <input name="retryAfterSeconds" type="number" min={1} placeholder="none" />s
+          <input
+            name="retryAfterSeconds"
+            type="number"
+            min={0}
+            title="0 omits the header"
+            // The server's default.
+            placeholder={chosenStatus.value === '429' ? '1' : 'none'}
+          />
+          s
         </label>
       </FaultForm>
       <FaultForm
@@ -193,9 +202,9 @@ function FaultForm({
       )}
       <label class="resource">
         Resource
-        <select name="resource">
+        <select name="resource" aria-label="Resource">
           <option value="">any</option>
-          {live.caches.value.map(({ resource }) => (
+          {live.resources.value.map(({ resource }) => (
             <option key={resource}>{resource}</option>
           ))}
         </select>

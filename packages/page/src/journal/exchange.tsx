@@ -1,13 +1,12 @@
 import type { ReportedEntry } from '@freshread/mock-server'
-import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
-import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { isRead, statusOf, waitLabel } from '../served.ts'
+import { hasFailed, isRead, statusOf, waitLabel } from '../served.ts'
 import { Attempts } from './attempts.tsx'
 import { keptBytes, readable, type RecordedBody } from './body.ts'
 import { explanationOf, lagOf } from './explanation.ts'
 import { clockTime, duration } from '../ui/format.ts'
+import { useReloaded } from '../ui/use-reloaded.ts'
 
 interface Message {
   readonly headers: Readonly<Record<string, string | readonly string[]>>
@@ -30,25 +29,18 @@ export function Exchange({
   readonly onClose: () => void
 }): JSX.Element {
   const { cluster } = usePage()
-  const messages = useSignal<Messages | string | undefined>(undefined)
   const isComplete = entry.status !== 0
-  useEffect(() => {
-    let isCurrent = true
-    messages.value = undefined
-    if (isComplete) {
-      loadMessages(() => cluster.ask<Messages>(`exchange?id=${entry.id}`)).then(
-        (found) => isCurrent && (messages.value = found),
-        (error: Error) => isCurrent && (messages.value = error.message),
-      )
-    }
-    return () => void (isCurrent = false)
-  }, [entry.id, isComplete])
-  const { value } = messages
+  const { isOpen } = entry.details
+  const { value, error } = useReloaded(
+    async () => (isComplete ? loadMessages(() => cluster.ask<Messages>(`exchange?id=${entry.id}`)) : undefined),
+    [entry.id, isComplete, isOpen],
+    isOpen ? 'each-second' : 'once',
+  )
   return (
     <article class="exchange" aria-label={`Request ${entry.id}`}>
       <header>
         <h2>
-          {entry.method} <span class={entry.status >= 400 ? 'bad' : ''}>{statusOf(entry) || 'pending'}</span>
+          {entry.method} <span class={hasFailed(entry) ? 'bad' : ''}>{statusOf(entry) || 'pending'}</span>
         </h2>
         <button type="button" aria-label="Close the request" onClick={onClose}>
           ×
@@ -57,8 +49,8 @@ export function Exchange({
       <code class="url">{entry.url}</code>
       <Facts entry={entry} />
       <Attempts entry={entry} />
-      {typeof value === 'string' && <p class="weak">{value}</p>}
-      {typeof value === 'object' && (
+      {error && <p class="weak">{error}</p>}
+      {value && (
         <>
           <p>
             <b>Server-Timing</b> <code>{value.response.headers['server-timing'] ?? 'none'}</code>
@@ -83,6 +75,7 @@ function Facts({ entry }: { readonly entry: ReportedEntry }): JSX.Element {
     ['received', clockTime(entry.time)],
     ['duration', entry.status !== 0 && duration(entry.durationMs)],
     ['outcome', explanationOf(entry)],
+    ['stream', entry.details.isOpen !== undefined && (entry.details.isOpen ? 'open' : 'ended')],
     ['cache', isRead(entry) && lagOf(entry)],
     ['waited', waitLabel(entry)],
     ['requested', entry.resourceVersion && `version ${entry.resourceVersion} ${entry.resourceVersionMatch ?? ''}`],

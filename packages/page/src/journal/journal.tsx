@@ -1,18 +1,19 @@
 import type { ReportedEntry } from '@freshread/mock-server'
-import { useSignal } from '@preact/signals'
-import type { JSX } from 'preact'
+import { signal } from '@preact/signals'
+import { Fragment, type JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
+import { listOutcomeOf } from '../metrics/counts.ts'
 import { usePage } from '../page.ts'
-import { isRead, labelOf, servedOf, statusOf, waitLabel } from '../served.ts'
+import { hasFailed, isRead, labelOf, servedOf, statusOf, waitLabel } from '../served.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
-import { search, SearchField } from '../ui/search-field.tsx'
+import { SearchField } from '../ui/search-field.tsx'
+import { search } from '../ui/search.ts'
 import { ServedMark } from '../ui/served-mark.tsx'
 import { Split } from '../ui/split.tsx'
 import { Exchange } from './exchange.tsx'
 import { explanationOf } from './explanation.ts'
 import { clockTime, duration } from '../ui/format.ts'
 
-const INJECTED = 'injected'
 const CLEAR_QUESTION = "Delete every request from the server's journal? Tests and other tabs read the same journal."
 
 const COLUMNS: readonly Column<ReportedEntry>[] = [
@@ -23,7 +24,7 @@ const COLUMNS: readonly Column<ReportedEntry>[] = [
     name: 'Status',
     width: 46,
     isNumber: true,
-    cell: (entry) => <span class={entry.status >= 400 ? 'bad' : ''}>{statusOf(entry) || '…'}</span>,
+    cell: (entry) => <span class={hasFailed(entry) ? 'bad' : ''}>{statusOf(entry) || '…'}</span>,
   },
   {
     name: 'Served',
@@ -40,19 +41,21 @@ const COLUMNS: readonly Column<ReportedEntry>[] = [
   { name: 'Version', width: 60, isNumber: true, cell: ({ givenResourceVersion }) => givenResourceVersion },
 ]
 
+// Outside the component, so that they outlive a change of tab.
+const text = signal('')
+const isReads = signal(false)
+
 /** The request journal, with the details of the selected request. */
 export function Journal(): JSX.Element {
   const page = usePage()
   const { live, request } = page
-  const text = useSignal('')
-  const isReads = useSignal(false)
   const all = live.journal.value
   const found = useMemo(
     () => search(isReads.value ? all.filter(isRead) : all, text.value, textOf),
     [all, text.value, isReads.value],
   )
   // Look up the entry again, because the request may have completed or left the journal since it was selected.
-  const chosen = request.value && all.findLast(({ id }) => id === request.value!.id)
+  const chosen = request.value && all.findLast((entry) => isSameRequest(entry, request.value!))
   const close = (): void => void (request.value = undefined)
   const clear = async (): Promise<void> => {
     if (confirm(CLEAR_QUESTION)) await page.control('clearJournal')
@@ -94,21 +97,41 @@ export function Journal(): JSX.Element {
   )
 }
 
+/** A restarted server uses the same ids again. */
+function isSameRequest(a: ReportedEntry, b: ReportedEntry): boolean {
+  return a.id === b.id && a.time === b.time && a.url === b.url
+}
+
 /** The path and query of a request, with the part before the resource dimmed. */
-function Url({ entry: { url, resource, details } }: { readonly entry: ReportedEntry }): JSX.Element {
+function Url({ entry }: { readonly entry: ReportedEntry }): JSX.Element {
+  const { url, resource } = entry
   const cut = resource === '' ? 0 : url.lastIndexOf(`/${resource}`) + 1
   return (
     <code class="url">
       <span class="weak">{url.slice(0, cut)}</span>
       <wbr />
-      {url.slice(cut)} {details.isInjected && <span class="tag">{INJECTED}</span>}
+      {url.slice(cut)}
+      {tagsOf(entry).map((tag) => (
+        <Fragment key={tag}>
+          {' '}
+          <span class="tag">{tag}</span>
+        </Fragment>
+      ))}
     </code>
   )
 }
 
-/** The text that the filter searches. */
+/** The facts that a request's status does not show. */
+function tagsOf({ details: { isInjected, isAbandoned, isOpen, watchError } }: ReportedEntry): string[] {
+  const tags = [isInjected && 'injected', isAbandoned && 'abandoned', isOpen && 'open']
+  return [...tags, watchError && `ERROR ${watchError.code}`].filter((tag) => typeof tag === 'string')
+}
+
+/** The text that the filter searches: a request's row, its decoded query, and each description of its outcome. */
 function textOf(entry: ReportedEntry): string {
+  const { method, verb, url, userAgent } = entry
   const served = isRead(entry) ? labelOf(servedOf(entry)) : ''
-  const injected = entry.details.isInjected ? INJECTED : ''
-  return `${entry.method} ${entry.verb} ${entry.url} ${statusOf(entry)} ${served} ${injected} ${entry.userAgent ?? ''}`
+  const query = [...new URLSearchParams(url.split('?')[1]).values()]
+  const outcome = [statusOf(entry), served, ...tagsOf(entry), explanationOf(entry), listOutcomeOf(entry)]
+  return [method, verb, url, ...query, ...outcome, userAgent].join(' ')
 }

@@ -29,7 +29,7 @@ export function countByWait(reads: readonly ReportedEntry[]): Counts {
 
 /** Counts the lists that requested the latest state, by outcome. */
 export function countConsistentLists(reads: readonly ReportedEntry[]): Counts {
-  const outcomes = Map.groupBy(reads.filter(isConsistentList), outcomeOf)
+  const outcomes = Map.groupBy(reads, listOutcomeOf)
   return LIST_OUTCOMES.map((outcome) => [outcome, outcomes.get(outcome)?.length ?? 0])
 }
 
@@ -37,7 +37,10 @@ function isConsistentList({ verb, resourceVersion, url }: ReportedEntry): boolea
   return verb === 'list' && !resourceVersion && !/[?&]continue=[^&]/.test(url)
 }
 
-function outcomeOf({ status, source, fallback }: ReportedEntry): (typeof LIST_OUTCOMES)[number] {
+/** The outcome of a list that requested the latest state. Undefined for any other request, and while it is pending. */
+export function listOutcomeOf(entry: ReportedEntry): (typeof LIST_OUTCOMES)[number] | undefined {
+  const { status, source, fallback } = entry
+  if (status === 0 || !isConsistentList(entry)) return undefined
   if (status === 429) return 'rejected with 429'
   if (status >= 400) return 'failed'
   if (fallback === 'true') return 'fell back to storage'

@@ -9,6 +9,7 @@ import { useReloaded } from '../ui/use-reloaded.ts'
 import { listMembers } from '../workloads/cached-lists.ts'
 import { dependentsOf, WORKLOAD_RESOURCES } from '../workloads/ownership.ts'
 import { clientOf } from './client.ts'
+import { lastSeen, latestFirst } from './event-time.ts'
 import { namedOf } from './resources.ts'
 
 const OWNED_KINDS: readonly string[] = ['ReplicaSet', 'Job', 'Pod']
@@ -54,12 +55,10 @@ async function listEvents(cluster: Cluster, object: KubeObject): Promise<readonl
     dependentUids(cluster, object),
   ])
   const warnings = uids.size > 0 ? await list({ type: 'Warning' }) : []
-  // The resourceVersion orders Events more precisely than their timestamps, which have whole seconds.
-  const versionOf = ({ metadata }: Event): number => Number(metadata.resourceVersion)
   return [
     ...own.filter((event) => isAbout(event, object)),
     ...warnings.filter(({ involvedObject }) => uids.has(involvedObject.uid)),
-  ].sort((a, b) => versionOf(b) - versionOf(a))
+  ].sort(latestFirst)
 }
 
 /** A workload's own Events rarely say why it fails. Those of its pods, ReplicaSets and Jobs do. */
@@ -77,8 +76,4 @@ function isAbout(event: Event, { metadata }: KubeObject): boolean {
   const { uid, name } = event.involvedObject
   if (uid && uid !== name) return uid === metadata!.uid
   return Date.parse(lastSeen(event)) >= Date.parse(String(metadata!.creationTimestamp))
-}
-
-function lastSeen({ series, lastTimestamp, eventTime, metadata }: Event): string {
-  return series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp!
 }

@@ -1,9 +1,11 @@
 import { listTable, type Table } from '@freshread/client'
+import type { Event } from '@freshread/client/types'
 import { useMemo } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { clientOf, resourceIn } from './client.ts'
-import { keyOf, namedOf, type ListedResource } from './resources.ts'
+import { latestFirst } from './event-time.ts'
+import { isEvents, keyOf, namedOf, type ListedResource } from './resources.ts'
 
 export type TableColumn = Table['columnDefinitions'][number]
 
@@ -23,7 +25,7 @@ export interface ObjectTable {
 const EMPTY = { columns: [], rows: [] } as const
 
 /**
- * A resource's objects as Table rows, from the cache, so they can be stale.
+ * A resource's objects as Table rows, from the cache, so they can be stale. Events are sorted by time.
  *
  * It lists again instead of watching. A watch would hold one of the browser's six connections, and would not advance the ages.
  */
@@ -33,12 +35,14 @@ export function useObjectTable(resource: ListedResource, namespace = ''): Object
     let previous: ReadonlyMap<string, TableRow> | undefined
     return async () => {
       const client = resourceIn(clientOf(cluster), resource, namespace)
-      const { columnDefinitions, rows } = await listTable(client, { resourceVersion: '0' }).all()
+      const includeObject = isEvents(resource) ? 'Object' : 'Metadata'
+      const { columnDefinitions, rows } = await listTable(client, { resourceVersion: '0', includeObject }).all()
       const counted = rows.map((row): TableRow => {
         const before = previous?.get(rowKeyOf(row))
         const isSame = !previous || before?.object.metadata!.resourceVersion === row.object.metadata!.resourceVersion
         return { ...row, changes: (before?.changes ?? 0) + (isSame ? 0 : 1) }
       })
+      if (isEvents(resource)) counted.sort((a, b) => latestFirst(a.object as Event, b.object as Event))
       previous = new Map(counted.map((row) => [rowKeyOf(row), row]))
       return { columns: columnDefinitions, rows: counted }
     }

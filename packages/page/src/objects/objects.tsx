@@ -1,5 +1,5 @@
 import type { JournalEntry } from '@freshread/mock-server'
-import { signal, useSignal } from '@preact/signals'
+import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import { StaleMark, StaleNotice } from '../caches/stale.tsx'
@@ -8,7 +8,8 @@ import { usePage } from '../page.ts'
 import { isRead, resourceOf } from '../served.ts'
 import { isSystemResource } from '../system-resources.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
-import { search, SearchField } from '../ui/search-field.tsx'
+import { SearchField } from '../ui/search-field.tsx'
+import { search } from '../ui/search.ts'
 import { Split } from '../ui/split.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { clientOf } from './client.ts'
@@ -16,7 +17,7 @@ import { terminatingLabel } from './deletion.ts'
 import { Draft } from './draft.ts'
 import { Manifest } from './manifest.tsx'
 import { highlightOf, rowKeyOf, useObjectTable, type TableColumn, type TableRow } from './object-table.ts'
-import { keyOf, listedResource, listedResources, namedOf, type ListedResource } from './resources.ts'
+import { isEvents, keyOf, listedResource, listedResources, namedOf, type ListedResource } from './resources.ts'
 import { UnsavedDrafts } from './unsaved-drafts.tsx'
 
 /** Shown if the server does not have the chosen resource. */
@@ -24,6 +25,7 @@ const NAMESPACES = listedResource('v1', 'namespaces', 'Namespace', false)
 
 // Outside the component, so that they outlive a change of tab.
 const chosenResource = signal<string | undefined>(undefined)
+const text = signal('')
 const opened = signal<Draft | undefined>(undefined)
 
 function open(draft: Draft | undefined): void {
@@ -60,21 +62,23 @@ interface ObjectListProps {
 
 function ObjectList({ resources, resource }: ObjectListProps): JSX.Element {
   const { cluster, live } = usePage()
-  const text = useSignal('')
   const table = useObjectTable(resource)
   const { rows } = table
   const found = useMemo(
-    () => search(rows, text.value, ({ object, cells }) => `${keyOf(namedOf(object))} ${cells.join(' ')}`),
+    () =>
+      search(
+        rows,
+        text.value,
+        ({ object, cells }) => `${keyOf(namedOf(object))} ${cells.join(' ')}`,
+        ({ object }) => object.metadata!.labels,
+      ),
     [rows, text.value],
   )
   const { value: differences, error } = useReloaded(
     async () => (await cluster.differences([resource.name]))[0]!,
     [resource.name],
   )
-  const columns = useMemo(
-    () => columnsOf(table.columns, resource.isNamespaced, rows, differences),
-    [table.columns, differences],
-  )
+  const columns = useMemo(() => columnsOf(table.columns, resource, rows, differences), [table.columns, differences])
   const counts = new Map(live.caches.value.map(({ resource, objects }) => [resource, objects]))
   const optionOf = ({ name }: ListedResource): JSX.Element => (
     <option key={name} value={name}>
@@ -102,7 +106,7 @@ function ObjectList({ resources, resource }: ObjectListProps): JSX.Element {
             {resources.filter((each) => isSystemResource(each.name)).map(optionOf)}
           </optgroup>
         </select>
-        <SearchField label="Filter objects" text={text} />
+        <SearchField label="Filter objects" placeholder="Words, or app=web" text={text} />
         <span class="count">
           {found.length.toLocaleString('en')} of {rows.length.toLocaleString('en')} cached objects
         </span>
@@ -114,7 +118,8 @@ function ObjectList({ resources, resource }: ObjectListProps): JSX.Element {
       {error && !table.error && <p class="notice">Could not compare the cache with storage: {error}</p>}
       <StaleNotice differences={[...(differences?.values() ?? [])]} />
       <Grid
-        key={resource.name}
+        // Each filter starts at its first match.
+        key={`${resource.name} ${text.value}`}
         label={`Objects: ${resource.name}`}
         columns={columns}
         rows={found}
@@ -134,21 +139,28 @@ function writtenLast(journal: readonly JournalEntry[]): string | undefined {
 }
 
 const CHARACTER_PX = 8
+/** An Event's other columns are narrow and wrap, so that its message gets most of the width. */
+const EVENT_WIDTHS = new Map(Object.entries({ 'Last Seen': 66, Type: 58, Reason: 130, Object: 160 }))
 
 function columnsOf(
   definitions: readonly TableColumn[],
-  isNamespaced: boolean,
+  resource: ListedResource,
   rows: readonly TableRow[],
   differences: ReadonlyMap<string, Difference> | undefined,
 ): readonly Column<TableRow>[] {
   const namespace: Column<TableRow> = {
     name: 'Namespace',
     width: 90,
-    grow: 0.5,
+    grow: isEvents(resource) ? 0 : 0.5,
     cell: ({ object }) => object.metadata!.namespace,
   }
   const columns = definitions.flatMap(({ name, type, priority }, index): Column<TableRow>[] => {
     if (priority > 0) return []
+    const plain = ({ cells }: TableRow): string => String(cells[index] ?? '')
+    if (isEvents(resource)) {
+      const width = EVENT_WIDTHS.get(name)
+      return [width ? { name, width, cell: plain } : { name, width: 300, grow: 1, isWide: true, cell: plain }]
+    }
     if (index === 0) {
       const cell = ({ cells, object }: TableRow): JSX.Element => (
         <>
@@ -161,7 +173,7 @@ function columnsOf(
     const longest = Math.max(name.length, ...rows.slice(0, 50).map(({ cells }) => String(cells[index] ?? '').length))
     const width = (Math.min(longest, 24) + 1) * CHARACTER_PX
     const isNumber = type === 'integer' || type === 'number'
-    return [{ name, width, grow: 1, isNumber, cell: ({ cells }) => String(cells[index] ?? '') }]
+    return [{ name, width, grow: 1, isNumber, cell: plain }]
   })
-  return isNamespaced ? [namespace, ...columns] : columns
+  return resource.isNamespaced ? [namespace, ...columns] : columns
 }

@@ -13,6 +13,9 @@ import { lastExitCode, suspectContainer } from './suspect-container.ts'
 
 const TAIL_LINES = 1000
 const POLL_MS = 1000
+/** A terminal's escape sequences: colours and cursor moves (CSI), titles and links (OSC), and the short ones. */
+// oxlint-disable-next-line no-control-regex -- these sequences consist of control characters
+const ESCAPES = /\u001B(?:\[[0-?]*[ -/]*[@-~]|\][^\u0007\u001B\n]*(?:\u0007|\u001B\\)|[ -/]*[0-~])/g
 
 interface Log {
   readonly text?: string
@@ -40,7 +43,8 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
       // The extra line shows whether the log is longer.
       tailLines: String(TAIL_LINES + 1),
     })
-    return { text: await (await cluster.unseen(`${path}/log?${query}`, { signal })).text() }
+    const text = await (await cluster.unseen(`${path}/log?${query}`, { signal })).text()
+    return { text: text.replaceAll(ESCAPES, '') }
   }
   const poll = async (signal: AbortSignal): Promise<void> => {
     while (!signal.aborted) {

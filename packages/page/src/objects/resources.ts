@@ -43,3 +43,8 @@ export function namedOf({ metadata }: KubeObject): Named {
 export function keyOf({ namespace, name }: Named): string {
   return namespace === '' ? name : `${namespace}/${name}`
 }
+
+/** Whether a resource holds Events, which two API groups serve. */
+export function isEvents({ name }: ListedResource): boolean {
+  return name === 'events' || name === 'events.events.k8s.io'
+}

@@ -124,7 +124,9 @@ export class Track implements TrackData {
     for (const read of plotted) if (read.end === undefined) this.waiting.set(read.entry.id, read)
     for (const id of this.waiting.keys()) if (id < firstId) this.waiting.delete(id)
     const completed = plotted.filter(({ end }) => end !== undefined).sort((a, b) => a.end! - b.end!)
-    this.plottedReads = [...this.plottedReads, ...completed].filter(({ entry }) => entry.id >= firstId)
+    // A watch is reported again when it ends, and keeps its place.
+    const byId = new Map([...this.plottedReads, ...completed].map((read) => [read.entry.id, read]))
+    this.plottedReads = [...byId.values()].filter(({ entry }) => entry.id >= firstId)
   }
 
   #plot(entry: ReportedEntry): PlottedRead {

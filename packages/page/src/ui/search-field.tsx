@@ -19,13 +19,3 @@ export function SearchField({ label, placeholder = label, text }: SearchFieldPro
     />
   )
 }
-
-/** Returns the items whose text contains every typed word, ignoring order and case. */
-export function search<Item>(items: readonly Item[], typed: string, textOf: (item: Item) => string): readonly Item[] {
-  const words = typed.toLowerCase().split(/\s+/).filter(Boolean)
-  if (words.length === 0) return items
-  return items.filter((item) => {
-    const text = textOf(item).toLowerCase()
-    return words.every((word) => text.includes(word))
-  })
-}

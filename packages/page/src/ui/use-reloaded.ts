@@ -6,7 +6,7 @@ const PAUSE_MS = 250
 /** A call that spans an open dialog or a suspended computer seems slow, and must not delay the next one for minutes. */
 const MAX_COUNTED_MS = 2000
 /** How soon `load` is called again without a change. A server that was reset can reach the same versions again. */
-const REFRESH_MS = { 'on-change': 10_000, 'each-second': 750, always: 0 }
+const REFRESH_MS = { once: Infinity, 'on-change': 10_000, 'each-second': 750, always: 0 }
 
 export interface Reloaded<T> {
   readonly value?: T
@@ -18,7 +18,7 @@ export interface Reloaded<T> {
  * Calls `load` again whenever the storage or a cache has changed, and after a failure. Calls never overlap.
  *
  * @param when `always` polls without waiting for a change. `each-second` keeps ages current while the page is visible,
- * and slows down if `load` is slow
+ * and slows down if `load` is slow. `once` is for a value that cannot change
  */
 export function useReloaded<T>(
   load: () => Promise<T>,
@@ -48,6 +48,7 @@ export function useReloaded<T>(
           refreshAt = startedAt + REFRESH_MS[when] + 10 * tookMs()
           current.result = next.error === undefined ? next : { ...current.result, ...next }
           render(current.result)
+          if (when === 'once') return
         }
         // Large lists must leave most of the server's time to its other clients.
         await delay(systemClock, PAUSE_MS + 3 * tookMs())

@@ -15,12 +15,11 @@ export function WorkloadLog({ pods, suspect }: WorkloadLogProps): JSX.Element {
   const nameOf = ({ object }: Member): string => object.metadata.name
   const named = (name: string | undefined): Member | undefined => pods.find((each) => nameOf(each) === name)
   const selected = useSignal<string | undefined>(undefined)
-  const first = useRef(pods[0] && nameOf(pods[0]))
-  // Stay with the first pod that fails, so that the view does not switch logs when another one crashes.
-  const failing = useRef<string>(undefined)
-  if (suspect && !named(failing.current)) failing.current = nameOf(suspect)
-  const pod = named(selected.value) ?? named(failing.current) ?? named(first.current) ?? pods[0]
+  // Without a suspect, stay with the pod that is shown.
+  const shown = useRef<string>(undefined)
+  const pod = named(selected.value) ?? suspect ?? named(shown.current) ?? pods[0]
   if (pod === undefined) return <p class="weak">This workload has no pods, so it has no logs.</p>
+  shown.current = nameOf(pod)
   return (
     <>
       <select aria-label="Pod" value={nameOf(pod)} onChange={(event) => (selected.value = event.currentTarget.value)}>

@@ -1,5 +1,5 @@
-import type { Pod } from '@freshread/client/types'
-import { signal, useSignal } from '@preact/signals'
+import type { Deployment, Pod } from '@freshread/client/types'
+import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { StaleMark, StaleNotice } from '../caches/stale.tsx'
 import { Draft } from '../objects/draft.ts'
@@ -10,7 +10,8 @@ import { UnsavedDrafts } from '../objects/unsaved-drafts.tsx'
 import { usePage } from '../page.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { Kubectl } from '../ui/kubectl.tsx'
-import { search, SearchField } from '../ui/search-field.tsx'
+import { SearchField } from '../ui/search-field.tsx'
+import { search } from '../ui/search.ts'
 import { Split } from '../ui/split.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { isSystem, loadWorkloads, needsAttention, type WorkloadRow } from './load.ts'
@@ -39,13 +40,16 @@ const COLUMNS: readonly Column<WorkloadRow>[] = [
 /** The draft in the pane, and the key of its workload's row. It is outside the component to outlive a change of tab. */
 const opened = signal<{ readonly draft: Draft; readonly key: string | undefined } | undefined>(undefined)
 
+const text = signal('')
+
+const DEPLOYMENTS = WORKLOAD_RESOURCES.find(({ kind }) => kind === 'Deployment')!
+
 /** The simulated cluster's workloads and their health. */
 export function Workloads(): JSX.Element {
   const { cluster, live, isUnused } = usePage()
-  const text = useSignal('')
   const { value: list, error } = useReloaded(() => loadWorkloads(cluster, live.now()), [])
   const rows = list?.rows ?? []
-  const found = search(rows, text.value, ({ key, state, reason }) => `${key} ${state} ${reason}`)
+  const found = search(rows, text.value, ({ key, state, reason }) => `${key} ${state} ${reason}`, labelsOf)
   const troubled = Map.groupBy(rows.filter(needsAttention), ({ state }) => state)
   const draft = opened.value?.draft
   // A workload that the pane has just created again had no row at the time.
@@ -77,7 +81,7 @@ export function Workloads(): JSX.Element {
         </div>
       )}
       <div class="filter">
-        <SearchField label="Filter workloads" text={text} />
+        <SearchField label="Filter workloads" placeholder="Words, or app=web" text={text} />
         <span class="count">
           {found.length} of {rows.length} workloads
           {[...troubled].map(([state, { length }]) => (
@@ -86,6 +90,10 @@ export function Workloads(): JSX.Element {
             </b>
           ))}
         </span>
+        <button type="button" onClick={() => open(Draft.open(cluster, DEPLOYMENTS))}>
+          New
+        </button>
+        <span class="weak">An unregistered image runs as healthy, because containers are simulated.</span>
         {isUnused.value && (
           <p class="tools">
             New here? <a href="#caches">Get started</a>
@@ -95,6 +103,8 @@ export function Workloads(): JSX.Element {
       {error && <p class="notice">Could not update the workloads: {error}</p>}
       <StaleNotice differences={list?.differences ?? []} />
       <Grid
+        // Each filter starts at its first match.
+        key={text.value}
         label="Workloads"
         columns={COLUMNS}
         rows={found}
@@ -105,6 +115,11 @@ export function Workloads(): JSX.Element {
       <UnsavedDrafts onOpen={open} />
     </Split>
   )
+}
+
+/** A workload's own labels and those of its pods, because many manifests label only the pods. */
+function labelsOf({ root: { object } }: WorkloadRow): Record<string, string> {
+  return { ...(object as Deployment).spec?.template?.metadata?.labels, ...object.metadata.labels }
 }
 
 function memberOf({ root, dependents }: WorkloadRow, draft: Draft): Member | undefined {
