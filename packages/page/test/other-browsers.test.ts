@@ -1,6 +1,6 @@
 // The dashboard's main functions in Firefox and WebKit. The other files test all of it in Chromium.
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { describeBrowsers } from '../../../test/support/browser/describe-browsers.ts'
 import { Tab } from '../../../test/support/browser/tab.ts'
 import { buildIfChanged } from '../build.ts'
@@ -63,6 +63,32 @@ await describeBrowsers(['firefox', 'webkit'], (tab) => {
     await openPanel('Journal')
     await clickRow('large')
     expect(await tab().waitFor('//article[contains(., "unpacked")]')).toContain('ConfigMap')
+  })
+
+  it('signs in with a token below a path prefix, and creates an object', async () => {
+    const open = await serve({ port: 0, pathPrefix: '/my/k8s' })
+    onTestFinished(() => open.close())
+    await tab().open(`${open.url}/_freshread/#objects`)
+    await tab().select('//select[@aria-label="Resource"]', 'configmaps')
+    // The drivers cannot answer a dialog, so the page loads before its server requires a token.
+    await tab().evaluate(() => void (window.prompt = () => 'janes'))
+    await open.close()
+    await tab().waitFor('//header[contains(., "no connection")]')
+    const tokens = { janes: { username: 'jane', groups: ['system:masters'] } }
+    const port = Number(new URL(open.url).port)
+    const { server, close } = await serve({
+      port,
+      pathPrefix: '/my/k8s',
+      tokens,
+      authorize: 'rbac',
+      anonymousAuth: false,
+    })
+    onTestFinished(close)
+    await tab().waitFor('//header[contains(., "caches fresh")]')
+    await tab().click('//button[.="New"]')
+    await tab().click('//button[.="Create"]')
+    await tab().waitFor('//*[@role="status"][contains(., "Created ConfigMap")]')
+    expect(server.journal.writes()).toMatchObject([{ verb: 'create', status: 201 }])
   })
 
   it('runs a lab program, whose session finds its own write', async () => {

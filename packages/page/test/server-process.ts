@@ -13,8 +13,8 @@ export interface ServerProcess {
 }
 
 /** Runs `freshread serve` on a free port until the current test ends. */
-export async function spawnServer(): Promise<ServerProcess> {
-  const args = ['--conditions=@freshread/source', CLI, 'serve', '--port', '0', '--json']
+export async function spawnServer(...flags: string[]): Promise<ServerProcess> {
+  const args = ['--conditions=@freshread/source', CLI, 'serve', '--port', '0', '--json', ...flags]
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
   onTestFinished(() => void child.kill('SIGKILL'))
   const [line] = (await once(createInterface(child.stdout), 'line')) as [string]

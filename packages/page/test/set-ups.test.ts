@@ -1,10 +1,14 @@
 // The dashboard of a server with TLS, RBAC, a path prefix or etcd, in Chromium.
+import { mkdtempDisposable, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { EtcdKV } from '@freshread/core/etcd'
 import type { ServeOptions } from '@freshread/mock-server/http'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { externalTool } from '../../../test/support/external-tool.ts'
 import { runEtcd } from '../../../test/support/real-server/run-etcd.ts'
 import { newPage, openDashboard, POLL, setUpBrowser, startServer, TIMEOUT_MS } from './dashboard.ts'
+import { spawnServer } from './server-process.ts'
 import { fetchAsAdmin } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
@@ -110,6 +114,36 @@ describe.skipIf(!hasBrowser)('the dashboard', () => {
   it.skipIf(etcdBinary === undefined)('works with etcd (skipped without one: set FRESHREAD_ETCD)', async () => {
     const connect = await startEtcd()
     await useDashboard({ storage: await connect() })
+  })
+})
+
+describe.skipIf(!hasBrowser || etcdBinary === undefined)('the dashboard of freshread serve', () => {
+  it('signs in and stores an object with --tls, --token-auth-file, --path-prefix and --etcd', async () => {
+    const etcd = await runEtcd(etcdBinary!)
+    onTestFinished(() => etcd.stop(), TIMEOUT_MS)
+    await using folder = await mkdtempDisposable(join(tmpdir(), 'freshread-tokens-'))
+    const tokens = join(folder.path, 'tokens.csv')
+    await writeFile(tokens, 'janes,jane,1,"system:masters"\n')
+    const flags = ['--tls', '--token-auth-file', tokens, '--path-prefix', '/my/k8s', '--etcd', etcd.endpoint]
+    const { url } = await spawnServer(...flags)
+    expect(url).toMatch(/^https:.*\/my\/k8s$/)
+
+    const page = await newPage()
+    const questions: string[] = []
+    page.on('dialog', (dialog) => {
+      questions.push(dialog.message())
+      void dialog.accept('janes')
+    })
+    await page.goto(`${url}/_freshread/#objects`)
+    await page.getByLabel('Resource').selectOption('configmaps')
+    for (const name of ['New', 'Create']) await page.getByRole('button', { name, exact: true }).click()
+    await page.getByRole('grid').getByText('example').waitFor()
+    expect(questions).toEqual([expect.stringContaining('Enter an admin token')])
+
+    const storage = await EtcdKV.connect({ endpoints: etcd.endpoint })
+    onTestFinished(() => storage.close())
+    const { server } = await startServer({ storage })
+    expect((await server.fetch('/api/v1/namespaces/default/configmaps/example')).status).toBe(200)
   })
 })
 
