@@ -1,8 +1,8 @@
-// Takes the manual's screenshots in both themes: docs/page-*.png (the timeline), docs/lab-*.png and docs/workloads-*.png.
+// Takes the manual's screenshots in both themes: docs/page-*.png (the timeline) and docs/workloads-*.png.
 import { setTimeout as pause } from 'node:timers/promises'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
-import { type Locator, type Page, chromium as playwright } from 'playwright-core'
+import { type Page, chromium as playwright } from 'playwright-core'
 import { requireBrowser } from '../../test/support/browser/index.ts'
 import { buildIfChanged } from './build.ts'
 import { DEMO_CLUSTER, DEMO_WORKLOADS } from './test/demo-workloads.ts'
@@ -39,7 +39,7 @@ async function scale(): Promise<void> {
   await server.fetch(`${DEPLOYMENTS}/checkout?resourceVersion=${metadata.resourceVersion}`)
 }
 /** A picture in the colours of the day, and one in those of the night. */
-async function take(name: string, part: Page | Locator): Promise<void> {
+async function take(name: string, part: Page): Promise<void> {
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
     await pause(1200)
@@ -65,12 +65,6 @@ await take('page', page)
 for (const client of clients) clearInterval(client)
 
 await page.setViewportSize({ width: 1280, height: 480 })
-await page.getByRole('tab', { name: 'Lab' }).click()
-await page.getByRole('button', { name: 'Run', exact: true }).click()
-await page.getByText('found ["settings"]').waitFor()
-await page.getByRole('button', { name: 'Run', exact: true }).waitFor()
-await take('lab', page.locator('.lab'))
-
 const cluster = await serve({ preset: 'kind', tls: false, cluster: DEMO_CLUSTER })
 await cluster.server.load(DEMO_WORKLOADS)
 await cluster.server.cluster.settled()

@@ -6,7 +6,7 @@
  * With Vite 8, `build.rolldownOptions.optimization.inlineConst: false` makes the server's download about 66 kB smaller,
  * gzipped.
  *
- * @see [Testing a web UI](../../../../docs/testing/web-ui.md)
+ * @see [Testing your own UI](../../../../docs/testing/ui-tests.md)
  *
  * @module
  */

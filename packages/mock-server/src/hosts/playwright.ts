@@ -3,7 +3,7 @@
  *
  * Use this {@link test} and {@link expect} in place of Playwright's. The server is the fixture `kube`.
  *
- * @see [Testing a web UI](../../../../docs/testing/web-ui.md#playwright)
+ * @see [Testing your own UI](../../../../docs/testing/ui-tests.md#playwright)
  *
  * @module
  */

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-// Runs the recipes of docs/testing/web-ui.md unchanged. `test/guides/samples.slow.test.ts` only type-checks them, because they
+// Runs the recipes of docs/testing/ui-tests.md unchanged. `test/guides/samples.slow.test.ts` only type-checks them, because they
 // need a DOM and declare their pages.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,10 +8,10 @@ import { KubeClient } from '../../packages/client/src/index.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../packages/mock-server/src/index.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
 import { samplesOf } from '../../scripts/docs/samples.ts'
-import { PAGES } from './web-ui-pages.ts'
+import { PAGES } from './ui-tests-pages.ts'
 
 // The page's first sample is no recipe: it reads the reader's own CRD.
-const recipes = samplesOf('docs/testing/web-ui.md').filter(({ code }) => !code.includes('readFile'))
+const recipes = samplesOf('docs/testing/ui-tests.md').filter(({ code }) => !code.includes('readFile'))
 
 // Write the samples inside examples/, so that they can import its dependencies.
 const folder = mkdtempSync(join(ROOT, 'examples', '.readme-'))
@@ -24,7 +24,7 @@ test('the page has five recipes', () => {
 })
 
 describe.each(recipes)('the recipe at line $line', async ({ line, code }) => {
-  const file = join(folder, `web-ui-${line}.ts`)
+  const file = join(folder, `ui-tests-${line}.ts`)
   writeFileSync(file, '\n'.repeat(line - 1) + code)
   await import(file)
 })

@@ -1,4 +1,4 @@
-// The pages that the recipes of docs/testing/web-ui.md declare. Each is unmounted when its test ends.
+// The pages that the recipes of docs/testing/ui-tests.md declare. Each is unmounted when its test ends.
 import { onTestFinished } from 'vitest'
 import { Informer, KubeClient, KubeError, followLogs } from '../../packages/client/src/index.ts'
 
