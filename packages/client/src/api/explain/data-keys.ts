@@ -10,9 +10,8 @@ export function ofBadKey(body: unknown, fields: readonly string[], isBad: (value
   for (const field of fields) {
     const map = fieldsOf(jsonOf(body))[field]
     if (!isRecord(map)) continue
-    const keys = Object.keys(map)
-    const key = keys.find((each) => map[each] !== null && isBad(map[each]))
-    if (key && !areKeysSecret(keys)) return ` of ${quoted(`${field}.${key}`)}`
+    const key = Object.entries(map).find(([, value]) => value !== null && isBad(value))?.[0]
+    if (key && !areKeysSecret(Object.keys(map))) return ` of ${quoted(`${field}.${key}`)}`
   }
   return ''
 }
