@@ -137,8 +137,9 @@ describe.skipIf(!hasBrowser)('the connection', () => {
   )
 
   it('waits for a slow write while the server still responds', async () => {
-    const { page, server, button, outcome, openObject } = await openObjects([configMap('a')], 'configmaps')
+    const { page, server, button, outcome, openObject, paste } = await openObjects([configMap('a')], 'configmaps')
     await openObject('a')
+    await paste(JSON.stringify(configMap('a', { color: 'red' })))
     server.control.latency(10_000, { verb: 'update' })
     await button('Apply').click()
     await outcome.getByText(/^Stored as version|^Could not/).waitFor()
