@@ -244,7 +244,13 @@ describe.skipIf(!hasBrowser)('what the server got and did', () => {
     await watch.text()
     await row('failed').waitFor()
     await server.fetch(SECRETS)
-    await expect.poll(() => page.getByRole('slider').getAttribute('aria-valuemax'), POLL).toBe('2')
+    const slider = page.getByRole('slider')
+    const lastRead = async (): Promise<string | null> => {
+      await slider.press('End')
+      return slider.getAttribute('aria-valuetext')
+    }
+    await expect.poll(lastRead, POLL).toContain('list')
+    expect(await slider.getAttribute('aria-valuemax')).toBe('2')
   })
 
   it.each(['HTTP', 'server.fetch'])('says that a client gave up on a list over %s', async (host) => {
