@@ -64,7 +64,30 @@ const METADATA = new Set(['name', 'generateName', 'namespace', 'labels', 'annota
 export function embeddableSchemas(structs: readonly Struct[]): Record<string, Schema> {
   const names = new Map(structs.map(({ type, name }) => [type.id, name]))
   const listKeys = listKeysOf(structs)
-  return Object.fromEntries(structs.map((struct) => [struct.name, structSchema(struct, names, listKeys)]))
+  return withoutCycles(
+    Object.fromEntries(structs.map((struct) => [struct.name, structSchema(struct, names, listKeys)])),
+  )
+}
+
+/** A CRD's schema cannot be recursive, so a field whose type contains the field's owner accepts any object. */
+function withoutCycles(schemas: Record<string, Schema>): Record<string, Schema> {
+  const contains = (type: string, part: string): boolean => {
+    const parts = new Set([type])
+    for (const each of parts) {
+      for (const [, name] of JSON.stringify(schemas[each] ?? {}).matchAll(/"\$ref":"(\w+)"/g)) parts.add(name!)
+    }
+    return parts.has(part)
+  }
+  const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
+  return Object.fromEntries(
+    Object.entries(schemas).map(([owner, schema]) => {
+      const fields = Object.entries(schema.properties ?? {}).map(([name, field]) => {
+        const type = field['$ref']
+        return [name, typeof type === 'string' && contains(type, owner) ? anyObject : field] as const
+      })
+      return [owner, { ...schema, properties: Object.fromEntries(fields) }]
+    }),
+  )
 }
 
 /**

@@ -91,6 +91,8 @@ function valueRemedy(
     return 'This object was read from a server. Remove resourceVersion, uid and managedFields from its metadata, or call update(object). For a copy, also remove ownerReferences'
   }
   if (query['fieldValidation'] === 'Strict' && message.includes('unknown field')) {
+    // Dropping the field would erase the stored status.
+    if (subresource === 'status' && !fieldsOf(body)['status']) return 'Move the field into "status"'
     return "Correct the field's name. If this server may lack the field, pass fieldValidation: 'Warn' to drop it"
   }
   if (/field label not supported|is not a known field selector/.test(message)) return unknownFieldRemedy(query)

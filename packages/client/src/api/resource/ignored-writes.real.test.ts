@@ -129,7 +129,9 @@ describe('a body for the status subresource', () => {
 
   it('is refused in an update with any other misplaced field, which would erase the status', async () => {
     await deployments.status.patch(name, { status: { replicas: 2 } })
-    await expect(deployments.status.update({ metadata: { name }, ready: true } as {})).rejects.toThrow('unknown field')
+    await expect(deployments.status.update({ metadata: { name }, ready: true } as {})).rejects.toThrow(
+      /unknown field.*Move the field into "status"/,
+    )
     expect(await deployments.get(name)).toMatchObject({ status: { replicas: 2 } })
   })
 
