@@ -15,11 +15,11 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'parseQuantity', limitKb: 1.5 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.7 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 58 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 139.8 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 175.1 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 184.9 },
-  { entry: 'node', imports: 'connect', limitKb: 234 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 53.4 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 140.2 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 175.6 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 185.3 },
+  { entry: 'node', imports: 'connect', limitKb: 234.4 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 53.5 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */

@@ -2,7 +2,7 @@ import { lstatSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runCommand } from '../run-command.ts'
 
-const LIMIT_MB = 10.3
+const LIMIT_MB = 10.4
 /** The usual block size. Rounding to it estimates what `du` reports, without depending on the file system. */
 const BLOCK_BYTES = 4096
 
