@@ -26,12 +26,7 @@ export async function watchResumption(cluster: Cluster, target: Target): Promise
       await until('a read', () => http.get(pathOf(NAME)).then(Boolean, () => false))
       const readAt = performance.now()
       // The control. A get reads etcd, whereas a watch needs the cache, which takes longer to fill on a busy machine.
-      const params = {
-        watch: true,
-        sendInitialEvents: true,
-        resourceVersionMatch: 'NotOlderThan',
-        allowWatchBookmarks: true,
-      }
+      const params = { watch: true, resourceVersion: '0' }
       await until('a watch', () =>
         http.get<Readable>(dirname(pathOf(NAME)), { params, responseType: 'stream', validateStatus: null }).then(
           ({ status, data }) => data.destroy() && status === 200,

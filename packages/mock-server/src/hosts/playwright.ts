@@ -87,6 +87,9 @@ export const test: TestType<
       const { server, close: _, ...address } = kubeServer
       await server.reset()
       await letClientsSeeClosedSockets()
+      // A page that outlives its test reopens its watches during that wait.
+      server.journal.clear()
+      server.audit.clear()
       await use({ ...server, ...address })
       if (testInfo.status === 'failed' || testInfo.status === 'timedOut') {
         await testInfo.attach('Last Kubernetes requests', { body: failureReport(server), contentType: 'text/plain' })

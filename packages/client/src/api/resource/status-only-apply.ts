@@ -58,6 +58,6 @@ async function refuseLoss(client: KubeSender, path: string, call: CallOptions, f
   )
   if (!lost) return
   throw unsent(
-    `apply: this body has only a status, so it would erase the "${lost.slice(2)}" of the manager "${fieldManager}". Pass the whole object, or use status.apply() if the kind has that subresource. To erase that field, omit the status too`,
+    `apply: this body has only a status, so it would erase the "${lost.slice(2)}" of the manager "${fieldManager}". Pass the whole object, or use status.apply() if the kind has that subresource. To erase that field, remove the key "status" too`,
   )
 }

@@ -159,6 +159,18 @@ it('keeps hydrated data live without a fetch', async () => {
   expect(names()).toEqual(['a', 'b'])
 })
 
+it('keeps its rows if an older state is hydrated later', async () => {
+  await run(create('a'))
+  mountList()
+  await pass(300)
+  const state = dehydrate(queryClient)
+  await run(create('b'))
+  await pass(300)
+  state.queries[0]!.state = { ...state.queries[0]!.state, dataUpdatedAt: Infinity }
+  hydrate(queryClient, state)
+  expect(names()).toEqual(['a', 'b'])
+})
+
 it('follows a server that is restored to an older state', async () => {
   await run(create('a'))
   const backup = cluster.kube.control.snapshot()

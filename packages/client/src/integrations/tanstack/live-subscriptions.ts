@@ -38,6 +38,8 @@ function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): v
     const subscription = subscriptions.get(query)
     if (subscription && event.action.type === 'success' && !event.action.manual)
       subscription.received = query.state.data
+    // Hydration and a reset replace the state, with older data or none.
+    if (event.action.type === 'setState' && query.state.status !== 'error') publish(queryClient, query)
   } else if (event.type === 'removed' || (event.type === 'observerRemoved' && !query.isActive())) {
     unsubscribe(query)
   } else if (event.type === 'observerAdded' || event.type === 'observerOptionsUpdated') {

@@ -1,8 +1,10 @@
-import type { Query, QueryCache, QueryClient, QueryFilters } from '@tanstack/query-core'
+import type { Query, QueryClient, QueryFilters } from '@tanstack/query-core'
 import { isNotFound } from '../../api/kube-error.ts'
 import { withOptions } from './override-options.ts'
 import { isSettling, restartRead } from './query-function.ts'
 import { retryUnless } from './retry.ts'
+
+const verdicts = new WeakMap<QueryClient, boolean>()
 
 export function checkQueryClient(owner: string, queryClient: QueryClient): void {
   if (typeof queryClient?.getQueryCache === 'function' && isSupported(queryClient)) return
@@ -11,9 +13,13 @@ export function checkQueryClient(owner: string, queryClient: QueryClient): void 
 
 /** The library does not export its version. Its queries have `isFetched` from 5.91.2. */
 function isSupported(queryClient: QueryClient): boolean {
-  // A cache of its own keeps the query out of the caller's, and an infinite `gcTime` starts no timer.
-  const Cache = queryClient.getQueryCache().constructor as typeof QueryCache
-  return 'isFetched' in new Cache().build(queryClient, { queryKey: [], gcTime: Infinity })
+  return verdicts.getOrInsertComputed(queryClient, () => {
+    const cache = queryClient.getQueryCache()
+    // A given hash keeps this key from the caller's `queryKeyHashFn`.
+    const probe = cache.build(queryClient, { queryKey: ['freshread'], queryHash: 'freshread' })
+    cache.remove(probe)
+    return 'isFetched' in probe
+  })
 }
 
 /**

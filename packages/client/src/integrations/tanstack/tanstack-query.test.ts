@@ -91,16 +91,14 @@ it("does not retry a deleted object's 404, but keeps the retry policy for other 
 })
 
 it('names the required version when given an older QueryClient', () => {
-  class OldCache {
-    build = () => ({ isStale() {} })
-  }
-  const old = { getQueryCache: () => new OldCache() } as never
+  const old = { getQueryCache: () => ({ build: () => ({}), remove() {} }) } as never
   expect(() => freshMutation(old, maps, async () => {})).toThrow('5.91.2 or later')
 })
 
-it("leaves no query behind when it checks the library's version", () => {
-  freshMutation(queryClient, maps, async () => {})
-  expect(queryClient.getQueryCache().getAll()).toEqual([])
+it("checks the library's version without the caller's hash function, and leaves no query behind", () => {
+  const own = new QueryClient({ defaultOptions: { queries: { queryKeyHashFn: () => expect.unreachable() } } })
+  freshMutation(own, maps, async () => {})
+  expect(own.getQueryCache().getAll()).toEqual([])
 })
 
 it('has different keys for clusters that a header selects', () => {

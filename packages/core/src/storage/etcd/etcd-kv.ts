@@ -221,9 +221,12 @@ async function loadGrpc(): Promise<{ Connection: typeof EtcdConnection; Watches:
     const { WatchPool: Watches } = await import('./watch-pool.ts')
     return { Connection, Watches }
   } catch (cause) {
-    throw new Error(`etcd needs gRPC: npm install ${GRPC_PACKAGES} (${(cause as Error).message.split('\n', 1)[0]})`, {
-      cause,
-    })
+    throw new Error(
+      `etcd needs gRPC, in the same place as FreshRead: npm install ${GRPC_PACKAGES} (${(cause as Error).message.split('\n', 1)[0]})`,
+      {
+        cause,
+      },
+    )
   }
 }
 
