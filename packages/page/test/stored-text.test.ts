@@ -36,6 +36,27 @@ async function expectBothStored(editing: Editing): Promise<void> {
   expect((await mapsOf(editing).get('settings')).data).toEqual({ a: 'mine', b: 'mine' })
 }
 
+it.skipIf(!hasBrowser)('takes back a change whose response was lost', async () => {
+  const editing = await editSettings()
+  const { page, paste, button, outcome } = editing
+  const opened = formatManifests([await mapsOf(editing).get('settings')])
+  await page.route(
+    /\/configmaps\/settings\?.*fieldValidation/,
+    async (route) => {
+      await route.fetch()
+      await route.abort()
+    },
+    { times: 1 },
+  )
+  await paste(opened.replace('a: loaded', 'a: mistake'))
+  await button('Apply').click()
+  await outcome.getByText('it may have applied the write').waitFor()
+  await paste(opened.replace('b: loaded', 'b: mine'))
+  await button('Apply').click()
+  await outcome.getByText('Stored as version').waitFor()
+  expect((await mapsOf(editing).get('settings')).data).toEqual({ a: 'loaded', b: 'mine' })
+})
+
 describe.skipIf(!hasBrowser)('an edit of a replaced object', () => {
   it.each<ServeOptions>([{}, { seed: 1 }])('keeps an earlier change after a restart with %j', async (options) => {
     const first = await startServer(options)

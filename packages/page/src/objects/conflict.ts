@@ -8,6 +8,9 @@ const MAX_EDIT_LENGTH = 2000
 /** A longer value is hard to compare by eye. */
 const MAX_SHORT_LENGTH = 80
 
+const REPLACED =
+  'The server has restarted, or the object was deleted and created again, or restored from a backup. Overwriting stores exactly your text, and removes any other key below.'
+
 /** The changes from a field's stored value to the user's. */
 export interface FieldDiff {
   readonly field: string
@@ -25,7 +28,7 @@ export function describeConflict({ paths, current, merged }: EditConflictError):
   const diffs: FieldDiff[] = []
   const lines = paths.map((path) => {
     const field = path.join('.')
-    if (field === 'metadata.uid') return 'The object was deleted and created again, or restored from a backup.'
+    if (field === 'metadata.uid') return REPLACED
     const stored = valueAt(current, path)
     const diff = stored === undefined ? [] : diffOf(textOf(stored), textOf(valueAt(merged, path)))
     if (diff.length === 0) return `${field}: ${JSON.stringify(stored) ?? 'removed'}`

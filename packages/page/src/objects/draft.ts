@@ -1,4 +1,10 @@
-import { EditConflictError, type KubeClient, type KubeObject, type ResourceClient } from '@freshread/client'
+import {
+  EditConflictError,
+  mayHaveBeenApplied,
+  type KubeClient,
+  type KubeObject,
+  type ResourceClient,
+} from '@freshread/client'
 import { formatManifests } from '@freshread/client/yaml'
 import { batch, signal, type Signal } from '@preact/signals'
 import type { Cluster } from '../cluster.ts'
@@ -46,6 +52,8 @@ export class Draft {
   readonly #cluster: Cluster
   readonly #creation: Creation
   #savedText = ''
+  /** The texts since `original` whose saves have an unknown result. */
+  #unconfirmed: string[] = []
 
   /** Returns the object's unsaved draft, or else starts one. */
   static open(cluster: Cluster, resource: ListedResource, object?: Named): Draft {
@@ -108,9 +116,14 @@ export class Draft {
   async save(conflict?: EditConflictError): Promise<void> {
     await this.#run('save', async (kube, report) => {
       const resource = this.#resourceIn(kube)
-      const { stored, summary } = await (conflict
+      const text = this.text.value
+      const saving = conflict
         ? overwrite(kube, resource, conflict)
-        : saveText(kube, resource, this.original.value!, this.text.value))
+        : saveText(kube, resource, this.original.value!, text, this.#unconfirmed)
+      const { stored, summary } = await saving.catch((error: unknown) => {
+        if (!(error instanceof EditConflictError) && mayHaveBeenApplied(error)) this.#unconfirmed.push(text)
+        throw error
+      })
       this.#show(stored)
       report(...summary)
     })
@@ -180,6 +193,7 @@ export class Draft {
     // The field would dominate the YAML, and `mergeEdit` keeps its current value.
     Reflect.deleteProperty(stored.metadata!, 'managedFields')
     this.original.value = stored
+    this.#unconfirmed = []
     this.#start(formatManifests([stored]))
   }
 

@@ -6,6 +6,7 @@ import { STATUS_IGNORED } from './client.ts'
 import { differingPaths } from './fields.ts'
 import { checkOwners } from './owners.ts'
 import { mergeUnlessReplaced } from './replacement.ts'
+import { withStoredChanges } from './unconfirmed.ts'
 
 export interface Saved {
   readonly stored: KubeObject
@@ -13,12 +14,17 @@ export interface Saved {
   readonly summary: readonly string[]
 }
 
-/** Applies the changes between `original` and `text` to the stored object. Throws an `EditConflictError` on a conflict. */
+/**
+ * Applies the changes between `original` and `text` to the stored object. Throws an `EditConflictError` on a conflict.
+ *
+ * @param unconfirmed the texts of earlier saves that may have been applied
+ */
 export function saveText(
   kube: KubeClient,
   resource: ResourceClient,
   original: KubeObject,
   text: string,
+  unconfirmed: readonly string[],
 ): Promise<Saved> {
   const [edited, ...others] = parseManifests(text, { strict: true })
   if (!edited || others.length > 0)
@@ -27,7 +33,9 @@ export function saveText(
   if (!pasted) keepOmittedMetadata(edited, original)
   return update(kube, resource, original, (current) => {
     // Against another version, pasted text would undo the changes between the two, as if the user had made them.
-    const base = [original, current].find(({ metadata }) => !pasted || metadata!.resourceVersion === String(pasted))
+    const base = [withStoredChanges(original, unconfirmed, current), current].find(
+      ({ metadata }) => !pasted || metadata!.resourceVersion === String(pasted),
+    )
     if (base) return mergeUnlessReplaced(base, edited, current)
     throw new TypeError(
       `the text is from resourceVersion ${pasted}, so it could undo later changes. To save it anyway, remove its resourceVersion`,
