@@ -25,8 +25,14 @@ export async function watchResumption(cluster: Cluster, target: Target): Promise
       const http = axiosFor(target)
       await until('a read', () => http.get(pathOf(NAME)).then(Boolean, () => false))
       const readAt = performance.now()
-      // The control. A get reads etcd, whereas a watch needs the cache, which takes longer to fill on a busy machine.
-      const params = { watch: true, resourceVersion: '0' }
+      // The control is the streaming list that an informer needs after a restart. A get reads etcd, whereas such a list
+      // waits for the cache, which takes seconds on a busy machine.
+      const params = {
+        watch: true,
+        sendInitialEvents: true,
+        resourceVersionMatch: 'NotOlderThan',
+        allowWatchBookmarks: true,
+      }
       await until('a watch', () =>
         http.get<Readable>(dirname(pathOf(NAME)), { params, responseType: 'stream', validateStatus: null }).then(
           ({ status, data }) => data.destroy() && status === 200,
