@@ -64,7 +64,7 @@ it('reports a frozen cache beside a healthy one', async () => {
   control.freeze({ resource: 'pods' })
   const { text, exitCode } = await diagnose({ resources: [] })
   expect(text.replaceAll(/(?<=cache |etcd )\d+/g, 'N')).toMatchInlineSnapshot(`
-    "https://cluster.test, Kubernetes v1.37.2, namespace default
+    "https://cluster.test, Kubernetes v1.38.0 emulating 1.37, namespace default
 
     fail  pods        behind in 7 of 7 probes, and stuck for 9 s (cache N, etcd N)
                       Pinned reads get 504. Plain lists wait 3 s, and then go to etcd.
