@@ -30,7 +30,11 @@ it.each([
   ['a read failed although it had time', 0, neverAbandonPins],
   ['a Retry-After that fits was not', 3, () => vi.spyOn(ProbeQueue.prototype, 'waitForTurn').mockResolvedValue(false)],
   ['a Retry-After was cut short', 0, () => misreadRetryAfter(100)],
-  ['a timeout hid the attempts', 3, () => vi.spyOn(ReadCall.prototype, 'attemptsSoFar', 'get').mockReturnValue(undefined)],
+  [
+    'a timeout hid the attempts',
+    3,
+    () => vi.spyOn(ReadCall.prototype, 'attemptsSoFar', 'get').mockReturnValue(undefined),
+  ],
 ])('the checker finds that %s', { timeout: 120_000 }, async (rule, firstSeed, breakClient) => {
   using _ = breakClient()
   let found: string | undefined
