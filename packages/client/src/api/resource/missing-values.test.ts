@@ -65,13 +65,14 @@ describe.each<[string, (kube: KubeClient, input: object[]) => Promise<unknown>]>
   ['apply', (kube, input) => kube.apply(input, MANAGER)],
   ['apply with prune', (kube, input) => kube.apply(input, { ...MANAGER, prune: { applySet: 'shop' } })],
   ['diffManifests', (kube, input) => diffManifests(kube, input, MANAGER)],
-])('%s of a client from with({ namespace })', (_, call) => {
+])('%s of a client from with({ namespace })', (name, call) => {
   const [FOR_DEFAULT, ADD_ON] = [configMap('a', { namespace: 'default' }), configMap('b', { namespace: 'kube-system' })]
 
   it.each([[[FOR_DEFAULT]], [[ADD_ON, FOR_DEFAULT]]])('refuses manifests for another namespace (%#)', async (input) => {
     const { kube, failure, writes } = setUpDeployment()
     const { message } = await failure(call(kube.with({ namespace: 'staging' }), input))
-    expect(message).toContain("pass namespace: 'default'")
+    // With `prune`, the objects' namespace would start a new ApplySet.
+    expect(message).toContain(`pass namespace: '${name.includes('prune') ? 'staging' : 'default'}'`)
     expect(writes()).toEqual([])
   })
 

@@ -109,7 +109,7 @@ describe('an unknown field', () => {
   it('is left to the server in a write of the status', async () => {
     const { resource, requests } = stubbed('v1', 'pods')
     await resource.status.patch(name, { status: {}, ...misspelled() })
-    await resource.status.update(misspelled())
+    await resource.status.update({ status: {}, ...misspelled() })
     expect(requests.map(({ url }) => new URL(url).search)).toEqual(['', ''])
   })
 })

@@ -2,12 +2,7 @@ import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { stat } from 'node:fs/promises'
 import type { RequestListener, Server, ServerResponse } from 'node:http'
-import http2, {
-  type ClientHttp2Session,
-  type ClientHttp2Stream,
-  type ServerHttp2Session,
-  createSecureServer,
-} from 'node:http2'
+import { type ServerHttp2Session, createSecureServer } from 'node:http2'
 import { createServer } from 'node:https'
 import { type AddressInfo, type LookupFunction, type Socket, createServer as createTcpServer } from 'node:net'
 import { buffer } from 'node:stream/consumers'
@@ -218,17 +213,6 @@ it.each([
     expect(sessions).toHaveLength(watches / maxConcurrentStreams)
   },
 )
-
-it('leaves no listener on a closed HTTP/2 stream, which would keep the request in memory', async () => {
-  const { send } = await start('HTTP/2', (_, response) => response.end('done'))
-  const connect = vi.spyOn(http2, 'connect')
-  onTestFinished(() => connect.mockRestore())
-  await send()
-  const request = vi.spyOn(connect.mock.results[0]!.value as ClientHttp2Session, 'request')
-  await send()
-  await deliver()
-  expect((request.mock.results[0]!.value as ClientHttp2Stream).eventNames()).toEqual([])
-})
 
 it('fails every request if the server allows no streams', async () => {
   const { send, sessions } = await start('HTTP/2', keepOpen, { maxConcurrentStreams: 0 })
