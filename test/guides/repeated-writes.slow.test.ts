@@ -25,14 +25,15 @@ describe('writes.md', () => {
   test('a repeated delete keeps a new object of the same name', async () => {
     const { server, kube, names } = await start()
     const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
-    vi.stubGlobal('uid', (await configMaps.create(configMap('report-42'))).metadata?.uid)
+    await configMaps.create(configMap('report-42'))
     const loseResponse = async () => {
       await configMaps.delete('report-42')
       await configMaps.create(configMap('report-42'))
       return new Response('', { status: 502 })
     }
     server.control.failNext(loseResponse, { verb: 'delete' })
-    await expect(importSample(sampleWith('docs/client/writes.md', 'http.delete'))).rejects.toThrow('409')
+    const code = `${sampleWith('docs/client/writes.md', 'http.delete')}\nawait remove(http, 'report-42')`
+    await expect(importSample(code)).rejects.toThrow('409')
     expect(await names('configmaps')).toContain('report-42')
   })
 })
