@@ -26,7 +26,9 @@ export const namespaceLifecycle: AdmissionPlugin = {
     if (operation === 'DELETE' || scope.namespace === '' || !scope.resource.namespaced) return undefined
     // Skip the check for access reviews, because a rejection would reveal whether the namespace exists.
     if (scope.resource.group === 'authorization.k8s.io') return undefined
-    if (isLookupDelayed(scope.host)) return waitForCache(scope).then(() => admitCreate(write))
+    // A real cache has had the system's namespaces since start-up, whereas a test can freeze ours before it has them.
+    if (!IMMORTAL.has(scope.namespace) && isLookupDelayed(scope.host))
+      return waitForCache(scope).then(() => admitCreate(write))
     // Read the namespace from storage only if the cache shows it as missing or terminating.
     const known = scope.host.admissionObjects.get('namespaces', scope.namespace)
     return known === undefined || isTerminating(known) ? admitCreate(write) : undefined
