@@ -1,5 +1,13 @@
 // Reads, writes and compares the fields of objects by their paths.
+import type { KubeObject } from '@freshread/client'
+import { formatManifests, parseManifests } from '@freshread/client/yaml'
+
 export type Path = readonly string[]
+
+/** Unlike `structuredClone`, this keeps the digits of large integers. */
+export function copyOf(object: KubeObject): KubeObject {
+  return parseManifests(formatManifests([object]))[0]!
+}
 
 /** A path names a list's item by its `name`. */
 export function valueAt(value: unknown, [key, ...rest]: Path): unknown {

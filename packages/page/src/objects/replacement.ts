@@ -4,9 +4,8 @@
  * as a whole, and each of its differences from the stored object is a conflict.
  */
 import { EditConflictError, mergeEdit, type KubeObject } from '@freshread/client'
-import { formatManifests, parseManifests } from '@freshread/client/yaml'
 import { assignedFields } from './assigned-fields.ts'
-import { differingPaths, setValueAt, valueAt } from './fields.ts'
+import { copyOf, differingPaths, setValueAt, valueAt } from './fields.ts'
 
 /** Whether `current` is not a later state of `original`. A seeded server or a backup repeats the uid. */
 export function isReplaced(original: KubeObject, current: KubeObject): boolean {
@@ -20,8 +19,7 @@ export function isReplaced(original: KubeObject, current: KubeObject): boolean {
 /** Like `mergeEdit`, but throws a conflict for the whole of `edited` if the object was replaced. */
 export function mergeUnlessReplaced(original: KubeObject, edited: KubeObject, current: KubeObject): KubeObject {
   if (!isReplaced(original, current)) return mergeEdit(original, edited, current)
-  // Unlike `structuredClone`, this keeps the digits of large integers.
-  const whole: KubeObject = parseManifests(formatManifests([edited]))[0]!
+  const whole = copyOf(edited)
   setValueAt(whole, ['metadata', 'resourceVersion'], undefined)
   for (const path of assignedFields(current)) {
     const value = valueAt(whole, path)

@@ -1,8 +1,8 @@
 // A save whose response was lost may be stored. Its changes would then look like another client's, and a merge would keep
 // them even if the user has taken them back.
 import type { KubeObject } from '@freshread/client'
-import { formatManifests, parseManifests } from '@freshread/client/yaml'
-import { differingPaths, setValueAt, valueAt } from './fields.ts'
+import { parseManifests } from '@freshread/client/yaml'
+import { copyOf, differingPaths, setValueAt, valueAt } from './fields.ts'
 
 /** Returns `original` with those changes of the `unconfirmed` texts that `current` has. */
 export function withStoredChanges(
@@ -11,8 +11,7 @@ export function withStoredChanges(
   current: KubeObject,
 ): KubeObject {
   if (unconfirmed.length === 0) return original
-  // Unlike `structuredClone`, this keeps the digits of large integers.
-  const base: KubeObject = parseManifests(formatManifests([original]))[0]!
+  const base = copyOf(original)
   for (const sent of unconfirmed.flatMap((text) => parseManifests(text))) {
     for (const path of differingPaths(original, sent)) {
       const value = valueAt(sent, path)

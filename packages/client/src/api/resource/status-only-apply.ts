@@ -10,9 +10,8 @@ import { KubeError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
 import { withDefaultTimeout } from '../transport/options/default-timeout.ts'
 import { OPTIONAL_READ } from '../transport/request/optional-read.ts'
+import { acceptAs } from './accept-as.ts'
 import { unsent } from './misplaced-status.ts'
-
-const ACCEPT = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json'
 
 /** The last check of each object's path that has not ended, by session. */
 const running = new WeakMap<object, Map<string, Promise<unknown>>>()
@@ -45,7 +44,7 @@ export async function applyOnlyStatus<R>(
 async function refuseLoss(client: KubeSender, path: string, call: CallOptions, fieldManager: string): Promise<void> {
   let stored: KubeObject
   try {
-    const read = { method: 'GET', path, query: OPTIONAL_READ, accept: ACCEPT }
+    const read = { method: 'GET', path, query: OPTIONAL_READ, accept: acceptAs('PartialObjectMetadata') }
     stored = await client.request<KubeObject>(read, { ...call, consistent: true })
   } catch (error) {
     // The object may be new, and a role or a gateway may allow `patch` without `get`.

@@ -1,6 +1,7 @@
 // A CRD's printer columns say where its status keeps a phase, also if no convention would find that field.
 import { KubeError } from '../../api/kube-error.ts'
-import { type ResourceClient, acceptAs } from '../../api/resource/resource-client.ts'
+import { acceptAs } from '../../api/resource/accept-as.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { PROBE } from '../../api/transport/request/optional-read.ts'
 import { objectPath } from '../../api/transport/request/paths.ts'
 import { retryOperation } from '../../api/transport/retry/retry-operation.ts'
