@@ -110,3 +110,32 @@ it('accepts a Namespace as kubectl prints it, with and without its empty spec', 
   await run(kube.apply({ ...namespace, spec: {} }, MANAGER))
   expect(await run(kube.apply(namespace, MANAGER))).toHaveLength(1)
 })
+
+describe("behind an earlier apply's read that hangs", () => {
+  async function startBlocked() {
+    const setup = await start({})
+    const read = Promise.withResolvers<void>()
+    setup.before(READ, () => read.promise)
+    const first = setup.databases.apply(report('Starting'), { ...MANAGER, timeoutMs: 600_000 })
+    return { ...setup, finish: () => (read.resolve(), setup.run(first)) }
+  }
+
+  it('keeps its own timeout, and sends nothing later', async () => {
+    const { databases, failure, finish, writes } = await startBlocked()
+    const error = await failure(databases.apply(report('Running'), { ...MANAGER, timeoutMs: 1000 }))
+    expect(error.message).toContain('Timed out after 1000 ms')
+    expect(mayHaveBeenApplied(error)).toBe(false)
+    expect(await finish()).toMatchObject(report('Starting'))
+    expect(writes()).toHaveLength(1)
+  })
+
+  it('keeps its own signal', async () => {
+    const { databases, failure, finish, run } = await startBlocked()
+    const controller = new AbortController()
+    const second = databases.apply(report('Running'), { ...MANAGER, signal: controller.signal })
+    await run(databases.list().all())
+    controller.abort(new Error('stopped'))
+    expect((await failure(second)).message).toBe('stopped')
+    expect(await finish()).toMatchObject(report('Starting'))
+  })
+})

@@ -2,6 +2,7 @@
 // usually meant for `status.apply()`, and would erase the spec. It is correct for a kind without a spec, though.
 import { rememberDoubt } from '../../failures/write-outcome.ts'
 import { monotonicNow } from '../../lib/clock.ts'
+import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { childKeys } from '../../lib/field-set.ts'
 import { parseJson, stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -30,13 +31,25 @@ export async function applyOnlyStatus<R>(
   const startedAt = monotonicNow(clock)
   const checks = running.getOrInsertComputed(client.session, () => new Map())
   const earlier = checks.get(path)
-  const check = Promise.all([refuseLoss(client, path, call, fieldManager), earlier])
+  const { timeoutMs, signal } = withDefaultTimeout(client, call)
+  const check = Promise.all([
+    refuseLoss(client, path, call, fieldManager),
+    earlier &&
+      withDeadline(
+        clock,
+        { timeoutMs, signal },
+        (limited) => abortable(earlier, limited),
+        () => `an earlier apply of ${path}`,
+      ),
+  ])
   const ended: Promise<unknown> = Promise.allSettled([check, earlier]).then(
     () => checks.get(path) === ended && checks.delete(path),
   )
   checks.set(path, ended)
-  await check
-  const { timeoutMs } = withDefaultTimeout(client, call)
+  await check.catch((error: unknown) => {
+    rememberDoubt(error, false)
+    throw error
+  })
   const left = timeoutMs ? { timeoutMs: Math.max(1, Math.ceil(startedAt + timeoutMs - monotonicNow(clock))) } : {}
   return client.request<R>({ ...request, body }, { ...call, ...left })
 }
@@ -49,7 +62,6 @@ async function refuseLoss(client: KubeSender, path: string, call: CallOptions, f
   } catch (error) {
     // The object may be new, and a role or a gateway may allow `patch` without `get`.
     if (error instanceof KubeError && [403, 404, 405].includes(error.code)) return
-    rememberDoubt(error, false)
     throw error
   }
   const lost = childKeys(applyEntry(stored, fieldManager)?.fieldsV1 ?? {}).find(
