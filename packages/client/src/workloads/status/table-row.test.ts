@@ -17,7 +17,7 @@ async function start(name: string, status?: object, type = 'string', jsonPath = 
   const databases = kube.resource('example.com/v1', 'databases', { namespace: 'default' })
   const wait = (options?: WaitForManifestsOptions) =>
     run(waitForManifests(kube, database, { timeoutMs: 10_000, ...options }))
-  return { ...cluster, wait, report: (value: string) => databases.patch('db', { status: nested(value) }) }
+  return Object.assign(cluster, { wait, report: (value: string) => databases.patch('db', { status: nested(value) }) })
 }
 
 it.each([
@@ -61,4 +61,16 @@ it('outlasts throttled reads of the row', async () => {
   let faults = 2
   cluster.intercept = (url) => (url.includes('includeObject') && faults-- > 0 ? statusResponse(429) : undefined)
   await expect(cluster.wait()).rejects.toThrow('shows Failed')
+  expect(faults).toBeLessThan(0)
+})
+
+it.each([
+  [400, [expect.stringMatching(/could not read the row of Database default\/db.*"isReady"/)]],
+  [403, [expect.stringMatching(/could not read the row of Database default\/db.*"isReady"/)]],
+  [406, []],
+])('judges the status alone after a %i for the row, and warns unless the server has no Tables', async (code, texts) => {
+  const cluster = await start('Phase', nested('Failed'))
+  cluster.intercept = (url) => (url.includes('includeObject') ? statusResponse(code) : undefined)
+  expect(await cluster.wait()).toHaveLength(1)
+  expect(cluster.warnings).toEqual(texts)
 })

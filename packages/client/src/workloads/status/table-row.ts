@@ -1,10 +1,12 @@
 // A CRD's printer columns say where its status keeps a phase, also if no convention would find that field.
+import { describeObject } from '../../api/apply/identity.ts'
 import { KubeError } from '../../api/kube-error.ts'
 import { acceptAs } from '../../api/resource/accept-as.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { PROBE } from '../../api/transport/request/optional-read.ts'
 import { objectPath } from '../../api/transport/request/paths.ts'
 import { retryOperation } from '../../api/transport/retry/retry-operation.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Cell, describeCells } from './unready-status.ts'
 
@@ -51,9 +53,11 @@ export class TableRow {
     const table = await retryOperation(resource.client, { path, signal, forMs: Infinity }, (call) =>
       resource.client.request<Table | undefined>(request, call),
     ).catch((error: unknown) => {
+      if (!(error instanceof KubeError)) throw error
       // An object that is gone, or a server without Tables, leaves the row unknown.
-      if (error instanceof KubeError) return undefined
-      throw error
+      if (error.code === 404 || error.code === 406) return undefined
+      const message = `FreshRead: waitForManifests could not read the row of ${describeObject(object)}, so it may accept that object too early. Allow the request, or pass "isReady": ${error.message}`
+      return warnOnce(resource.client.session, 'unread row', message, object.kind)
     })
     const row = table?.rows?.[0]
     const cells = (table?.columnDefinitions ?? []).flatMap((column, at) =>
