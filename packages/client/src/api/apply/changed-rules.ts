@@ -20,6 +20,10 @@ const RULES: readonly (readonly [kind: string, refusal: string, part: Part])[] =
   ['LimitRange', ' usage per ', (object) => fieldsOf(object)['spec']],
 ]
 
+export function isRule(object: KubeObject): boolean {
+  return RULES.some(([kind]) => kind === object.kind)
+}
+
 /** Whether an update changes the very rule that has refused the dry run of `refused`, which is in `namespace`. */
 export function changesRule(
   { live, merged }: { readonly live?: KubeObject | undefined; readonly merged?: KubeObject | undefined },
