@@ -9,8 +9,8 @@ importers:
   .:
     devDependencies:
       '@microsoft/api-extractor':
-        specifier: 7.61.3
-        version: 7.61.3
+        specifier: 7.61.4
+        version: 7.61.4
       typescript:
         specifier: 6.0.3
         version: 6.0.3
@@ -20,12 +20,12 @@ packages:
   '@isaacs/nonrecursive-glob-match@1.1.10':
     resolution: {integrity: sha512-pQMvZGBgtTvvolXXMI9LP5wlvBWgSXYV9tsjn46E7oh6+LSm+xKCLwBEGblk6XUlyjcbKd1m4khoIwaiMCXs+w==}
 
-  '@microsoft/api-extractor-model@7.33.21':
-    resolution: {integrity: sha512-ZuriE0KvLcS+OGwClo4dregx4BZGfh+IDfCR9neh9U0WKyJZNgWkdELGtsL0YaFlXbLLZ11E4UiBy4OI7HMq8g==}
+  '@microsoft/api-extractor-model@7.33.22':
+    resolution: {integrity: sha512-bS1vGF+Gy1WPkoCgBaLnyfdnLfjGKoGx0crCOmJCzW1PZZ4dQr0yp9mjxQzqVcjQQp95FOpWDip7oBlfIl6Zaw==}
     engines: {node: '>=20.9.0'}
 
-  '@microsoft/api-extractor@7.61.3':
-    resolution: {integrity: sha512-UO1jG4Bx8vQjMR1IhAuUCaya9u1msZ1MRK10k5BHKFaoaPz9obvNnBlojMNZ95Q1vlczq/EKQXgBMpOlc+Xc6g==}
+  '@microsoft/api-extractor@7.61.4':
+    resolution: {integrity: sha512-vzRnqa/cXMC+No+BnsPhyYH6WINs9TRfzpmtfBOYTsgl1FTMWdhKsFseOniLxu29mICp9v2FOpzmwBQZjz2wiw==}
     engines: {node: '>=20.9.0'}
     hasBin: true
 
@@ -35,8 +35,8 @@ packages:
   '@microsoft/tsdoc@0.17.1':
     resolution: {integrity: sha512-VHyYyyoH63jFoO3shpw9Zfijk5v/9p/VrClW35z0/q6ooK7sSmxpzOkS4iZPxs3vO4XtBW4H38HRAKkAMIK7DA==}
 
-  '@rushstack/node-core-library@5.26.1':
-    resolution: {integrity: sha512-nYd0MgVTljuDKzIc5h4H8gZu5YbNGQGqDbPK7WGHoN15X0YAIMEbcQqPhwHTecvIWVki/fmrPMSG4/wvMf2G3A==}
+  '@rushstack/node-core-library@5.27.0':
+    resolution: {integrity: sha512-0n/zCZiM/KyWC5DbQGr2UDAxh2mxgG8+61pHCo5MOQ0oeSCpnKQD2DHYKjp0uk/szfJYzl+fx6Or5CjOk+r7NA==}
     engines: {node: '>=20.9.0'}
     peerDependencies:
       '@types/node': '*'
@@ -44,8 +44,9 @@ packages:
       '@types/node':
         optional: true
 
-  '@rushstack/problem-matcher@0.2.1':
-    resolution: {integrity: sha512-gulfhBs6n+I5b7DvjKRfhMGyUejtSgOHTclF/eONr8hcgF1APEDjhxIsfdUYYMzC3rvLwGluqLjbwCFZ8nxrog==}
+  '@rushstack/problem-matcher@0.2.2':
+    resolution: {integrity: sha512-f8hcFDyekhdlAbjRWB7VdBEhY3dwdWVLX4EVI6V1AvF06u3qWPGuzYnstJ0LZyTnVhg+cEr4HG40CtHpETJS+Q==}
+    engines: {node: '>=20.9.0'}
     peerDependencies:
       '@types/node': '*'
     peerDependenciesMeta:
@@ -56,8 +57,8 @@ packages:
     resolution: {integrity: sha512-SHZdzc9b2ptUb5uvRWALtAceD/QKZ4UAnZjcaKviTMPmHBnW14gs7XDocn6sDv2EqgnxxFPFkpV7/I3cUijCbw==}
     engines: {node: '>=20.9.0'}
 
-  '@rushstack/terminal@0.24.13':
-    resolution: {integrity: sha512-lXfkPLvzsYy9tZh5YjrpIRfA/mfqXzaDZVa1Ahh3A/OhTTzxzkaQjqwaXSg7zvyiMpow7S5Vtb0/WMmzwkHmTg==}
+  '@rushstack/terminal@0.24.14':
+    resolution: {integrity: sha512-W/QPktXr/7kPpfZ/grpInb4L8BeL8015p8BpYHky7TETS2eblUD2Xgoamosts73j+beOMVoU4A2ERLueDtSoIA==}
     engines: {node: '>=20.9.0'}
     peerDependencies:
       '@types/node': '*'
@@ -65,8 +66,8 @@ packages:
       '@types/node':
         optional: true
 
-  '@rushstack/ts-command-line@5.3.23':
-    resolution: {integrity: sha512-eweYNGcpy7WS3b7a3Ayvnvche3uYBBLLeyqc35UYBwYL6Ek0uP45NNZOHTOmFC0kLDJHoonY96vxUppJtrYWIA==}
+  '@rushstack/ts-command-line@5.3.24':
+    resolution: {integrity: sha512-2hHp0T/du+vWTIBPHctgV3aoDWOGDtGnIXaDi5tdMIPRbgoDz7SvwMd3nK7DTqweZTCjMb3Nu+IuSkkFa8T/BQ==}
     engines: {node: '>=20.9.0'}
 
   '@types/argparse@1.0.38':
@@ -193,23 +194,23 @@ snapshots:
 
   '@isaacs/nonrecursive-glob-match@1.1.10': {}
 
-  '@microsoft/api-extractor-model@7.33.21':
+  '@microsoft/api-extractor-model@7.33.22':
     dependencies:
       '@microsoft/tsdoc': 0.17.1
       '@microsoft/tsdoc-config': 0.18.3
-      '@rushstack/node-core-library': 5.26.1
+      '@rushstack/node-core-library': 5.27.0
     transitivePeerDependencies:
       - '@types/node'
 
-  '@microsoft/api-extractor@7.61.3':
+  '@microsoft/api-extractor@7.61.4':
     dependencies:
-      '@microsoft/api-extractor-model': 7.33.21
+      '@microsoft/api-extractor-model': 7.33.22
       '@microsoft/tsdoc': 0.17.1
       '@microsoft/tsdoc-config': 0.18.3
-      '@rushstack/node-core-library': 5.26.1
+      '@rushstack/node-core-library': 5.27.0
       '@rushstack/rig-package': 0.7.4
-      '@rushstack/terminal': 0.24.13
-      '@rushstack/ts-command-line': 5.3.23
+      '@rushstack/terminal': 0.24.14
+      '@rushstack/ts-command-line': 5.3.24
       diff: 8.0.4
       minimatch: 11.0.22
       resolve: 1.22.14
@@ -228,7 +229,7 @@ snapshots:
 
   '@microsoft/tsdoc@0.17.1': {}
 
-  '@rushstack/node-core-library@5.26.1':
+  '@rushstack/node-core-library@5.27.0':
     dependencies:
       ajv: 8.20.0
       ajv-draft-04: 1.0.0(ajv@8.20.0)
@@ -238,22 +239,22 @@ snapshots:
       resolve: 1.22.14
       semver: 7.7.4
 
-  '@rushstack/problem-matcher@0.2.1': {}
+  '@rushstack/problem-matcher@0.2.2': {}
 
   '@rushstack/rig-package@0.7.4':
     dependencies:
       jju: 1.4.0
       resolve: 1.22.14
 
-  '@rushstack/terminal@0.24.13':
+  '@rushstack/terminal@0.24.14':
     dependencies:
-      '@rushstack/node-core-library': 5.26.1
-      '@rushstack/problem-matcher': 0.2.1
+      '@rushstack/node-core-library': 5.27.0
+      '@rushstack/problem-matcher': 0.2.2
       supports-color: 8.1.1
 
-  '@rushstack/ts-command-line@5.3.23':
+  '@rushstack/ts-command-line@5.3.24':
     dependencies:
-      '@rushstack/terminal': 0.24.13
+      '@rushstack/terminal': 0.24.14
       '@types/argparse': 1.0.38
       argparse: 1.0.10
       string-argv: 0.3.2
