@@ -41,7 +41,7 @@ function referencesIn(key: string, value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap((each) => referencesIn(key, each))
   if (typeof value === 'string' && /^serviceAccount(Name)?$/.test(key)) return [`ServiceAccount/${value}`]
   if (!isRecord(value)) return []
-  const kind = /^configMap/.test(key) ? 'ConfigMap' : /secret/i.test(key) && 'Secret'
+  const kind = key.startsWith('configMap') ? 'ConfigMap' : /secret/i.test(key) && 'Secret'
   const { name, secretName = name } = value as { name?: string; secretName?: string }
   return kind ? [`${kind}/${secretName}`] : Object.entries(value).flatMap((entry) => referencesIn(...entry))
 }
