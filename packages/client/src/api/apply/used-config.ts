@@ -1,47 +1,66 @@
 // An apply leaves the references that another manager has added to a pod template, as a rollback does. If pruning deleted
 // their targets, no new pod could start.
+import { fieldsOf } from '../../lib/thrown.ts'
 import { isRecord } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { describeObject, groupKindOf } from './identity.ts'
+import { describeObject, identityOf } from './identity.ts'
+import type { Manifest } from './manifests.ts'
 
 /**
- * Returns the uid of each member that only such a reference needs, with the reason to keep it.
+ * Returns the members that only such a reference needs, each with the reason to keep it.
  *
- * @param written the input. It may omit an object that it names on purpose, because an operator will create that object
+ * @param input may omit an object that it names on purpose, because an operator will create that object
  * @param members the set's stored objects, listed after the apply
+ * @param namespace is the default for the input
  */
 export function configUsedByOthers(
-  written: readonly { readonly object: KubeObject }[],
+  input: readonly Manifest[],
   applied: readonly KubeObject[],
   members: readonly KubeObject[],
-): [uid: string | undefined, reason: string][] {
-  const named = new Set(written.flatMap(({ object }) => referencesOf(object)))
-  const listed = new Map(members.map((member) => [member.metadata!.uid, member]))
-  const users = new Map<string, KubeObject>()
+  namespace: string,
+): Map<KubeObject, string> {
+  const named = new Set(input.flatMap(({ object }) => referencesOf(object, object.metadata!.namespace || namespace)))
+  const listed = new Map(members.map((member) => [identityOf(member), member]))
+  const used = new Map<KubeObject, string>()
   for (const result of applied) {
-    const { uid, namespace, generation = 0 } = result.metadata!
-    const member = listed.get(uid)
+    const stored = listed.get(identityOf(result))
     // After a dry run, the stored object is the older one.
-    const newest = (member?.metadata?.generation ?? 0) > generation ? member! : result
-    for (const target of referencesOf(newest)) if (!named.has(target)) users.set(`${namespace}/${target}`, newest)
+    const user = (stored?.metadata?.generation ?? 0) > (result.metadata!.generation ?? 0) ? stored! : result
+    for (const identity of referencesOf(user, user.metadata!.namespace)) {
+      const member = !named.has(identity) && listed.get(identity)
+      if (!member) continue
+      const remedy =
+        member.kind === 'ServiceAccount'
+          ? 'Apply another serviceAccountName, such as "default", because the server restores an omitted one'
+          : 'To replace the values of the manager that changed it, pass "takeOverFrom"'
+      used.set(member, `${describeObject(user)} still uses it, unlike its manifest. ${remedy}`)
+      for (const each of referencesIn(
+        'imagePullSecrets',
+        fieldsOf(member)['imagePullSecrets'],
+        user.metadata!.namespace,
+      )) {
+        if (listed.has(each)) used.set(listed.get(each)!, `${describeObject(member)} uses it, and is in use itself`)
+      }
+    }
   }
-  return members.flatMap((member) => {
-    const { uid, namespace, name } = member.metadata!
-    const user = users.get(`${namespace}/${groupKindOf(member)}/${name}`)
-    return user ? [[uid, `${describeObject(user)} uses it, in a field that the input omits. Remove that field`]] : []
-  })
+  return used
 }
 
-/** Returns the ConfigMaps, Secrets and ServiceAccount of a workload's pod template, such as `Secret/db`. */
-function referencesOf(object: KubeObject): string[] {
-  return referencesIn('', (object as { spec?: { template?: unknown } }).spec?.template)
+/** Returns the identities of the ConfigMaps, Secrets and ServiceAccount in a workload's pod template. */
+function referencesOf(object: KubeObject, namespace: string | undefined): string[] {
+  const { template, jobTemplate } = fieldsOf(fieldsOf(object)['spec'])
+  return referencesIn('', template ?? jobTemplate, namespace)
 }
 
-function referencesIn(key: string, value: unknown): string[] {
-  if (Array.isArray(value)) return value.flatMap((each) => referencesIn(key, each))
-  if (typeof value === 'string' && /^serviceAccount(Name)?$/.test(key)) return [`ServiceAccount/${value}`]
+function referencesIn(key: string, value: unknown, namespace = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((each) => referencesIn(key, each, namespace))
+  const reference = (kind: string, name: unknown): string[] =>
+    typeof name === 'string' ? [identityOf({ kind, metadata: { namespace, name } })] : []
+  if (key === 'serviceAccountName' || key === 'serviceAccount') return reference('ServiceAccount', value)
+  if (key === 'secretName') return reference('Secret', value)
   if (!isRecord(value)) return []
-  const kind = key.startsWith('configMap') ? 'ConfigMap' : /secret/i.test(key) && 'Secret'
-  const { name, secretName = name } = value as { name?: string; secretName?: string }
-  return kind ? [`${kind}/${secretName}`] : Object.entries(value).flatMap((entry) => referencesIn(...entry))
+  const fields = fieldsOf(value)
+  if (key.startsWith('configMap')) return reference('ConfigMap', fields['name'])
+  if (/secret/i.test(key)) return reference('Secret', fields['secretName'] ?? fields['name'])
+  return Object.entries(value).flatMap(([child, each]) => referencesIn(child, each, namespace))
 }
