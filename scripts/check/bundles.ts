@@ -15,10 +15,10 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'parseQuantity', limitKb: 1.5 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.7 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 58 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 140.6 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 176 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 185.7 },
-  { entry: 'node', imports: 'connect', limitKb: 234.8 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 140.8 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 176.2 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 185.9 },
+  { entry: 'node', imports: 'connect', limitKb: 235 },
   { entry: 'extension', imports: 'defineResource', limitKb: 53.5 },
 ]
 

@@ -50,7 +50,8 @@ describe('after a rollback during the wait', () => {
 
   it('pruning keeps a ServiceAccount and its pull secret', async () => {
     const { deploy, restore, kube, run } = await start()
-    await run(kube.apply([deployment(), PASSWORD, { ...ACCOUNT, imagePullSecrets: [ref] }], OPTIONS))
+    const account = { ...ACCOUNT, imagePullSecrets: [ref] }
+    await run(kube.apply([deployment(), PASSWORD, account], OPTIONS))
     expect(await deploy(deployment(), () => restore({ serviceAccountName: 'web' }))).toEqual([])
   })
 
