@@ -133,6 +133,13 @@ function verifyReadmeTest(project: Project, { tarballs }: Sources): void {
   const packages = names.map((name) => tarballs.find((file) => basename(file) === basename(name)) ?? name)
   removeFiles(project)
   writeFileSync(join(project.directory, 'package.json'), '{}')
+  // The reader has a cluster, which the fixture must hide. It would keep a KUBECONFIG whose file is missing.
+  const kubeconfig = {
+    'current-context': 'own',
+    contexts: [{ name: 'own', context: { cluster: 'own' } }],
+    clusters: [{ name: 'own', cluster: { server: 'https://127.0.0.1:1' } }],
+  }
+  writeFileSync(join(project.directory, 'kubeconfig'), JSON.stringify(kubeconfig))
   followGuide('../../README.md', project.directory)
   project.run('npm', 'install', ...packages)
   project.run('vitest', 'run')
