@@ -88,6 +88,8 @@ function withoutPort(value: unknown, port: string): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, withoutPort(each, port)]))
 }
 
+const usedPorts = new Set<number>()
+
 async function startServer(offersHttp2: boolean): Promise<Server> {
   const received: Received[] = []
   const handlers: Handler[] = []
@@ -101,10 +103,14 @@ async function startServer(offersHttp2: boolean): Promise<Server> {
     const handle = handlers.shift() ?? reply(200, /pods(\?|$)/.test(url) && method === 'GET' ? POD_LIST : POD)
     await handle(response, request)
   })
+  const port = await listenOnLoopback(server)
+  // The global fetch may not have seen yet that its connection to an earlier server on that port has ended.
+  if (usedPorts.has(port)) return (server.close(), startServer(offersHttp2))
+  usedPorts.add(port)
   server.on('connection', (socket: Socket) => sockets.add(socket))
   const drop = () => sockets.forEach((socket) => socket.destroy())
   return {
-    url: `https://127.0.0.1:${await listenOnLoopback(server)}`,
+    url: `https://127.0.0.1:${port}`,
     received,
     serve: (...next) => void handlers.push(...next),
     hold: (start = '', headers = JSON_TYPE) =>
