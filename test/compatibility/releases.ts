@@ -4,10 +4,10 @@ import { join } from 'node:path'
 const folder = join(import.meta.dirname, 'releases')
 
 /** The release whose samples must keep working. */
-export const lastRelease = 'v0.15.0'
+export const lastRelease = 'v0.16.0'
 
 /** The commit of that release. The checks use it instead of a tag, which a clone may lack. */
-export const lastReleaseCommit = '1cabe833c69fb56e5b43cdb84f57defe3013d369'
+export const lastReleaseCommit = '222eb50152767d4ba48a15f55222757f07b177ff'
 
 /** Sorts the abbreviated commits first, and then the versions from the oldest: v0.9.0 comes before v0.10.0. */
 export function sortReleases(names: readonly string[]): string[] {

@@ -26,7 +26,7 @@ console.log(
   `${upgraded.length} files of ${lastRelease} need an upgrade step${upgraded.map((file) => `\n  ${file}`).join('')}`,
 )
 
-const tests = positionals.length > 0 ? positionals : ['examples/', 'test/guides/samples.slow.test.ts']
+const tests = positionals.length > 0 ? positionals : ['examples/', 'test/guides/']
 const commands = [
   ['tsc'],
   ['vitest', 'run', '--maxWorkers=2', '--reporter=minimal', ...tests],

@@ -10,6 +10,9 @@ const SAMPLE_PATHS = [
   'README.md',
   'packages/*/README.md',
   'test/guides/samples.slow.test.ts',
+  'test/guides/quick-start.slow.test.ts',
+  'test/guides/sample-cluster.ts',
+  'test/guides/sample-folder.ts',
 ]
 const CONFIG_PATHS = ['package.json', 'tsconfig.base.json', 'vitest.config.ts']
 const TEST_PATHS = ['test/setup', 'test/support']
@@ -32,7 +35,9 @@ export function createProject(project: string, tarballs: Versions): void {
       // These have their own compiler options, or are tooling that imports the release's sources.
       exclude: ['examples/recipes/types', 'examples/installs', 'examples/service', 'examples/next-console'],
     }),
-    // The runner of the documentation samples imports this entry point by its path.
+    // The runners of the documentation samples import these entry points by their paths.
+    'packages/client/src/axios.ts': "export * from '../../../node_modules/@freshread/client/dist/axios.mjs'",
+    'packages/client/src/index.ts': "export * from '../../../node_modules/@freshread/client/dist/index.mjs'",
     'packages/mock-server/src/hosts/http.ts':
       "export * from '../../../../node_modules/@freshread/mock-server/dist/hosts/http.mjs'",
     // The examples in other languages start the command line by this path.
