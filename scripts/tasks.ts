@@ -29,7 +29,7 @@ const install = (folder: string): Command => `pnpm --dir ${folder} install --fro
 const benchmark = (program: string): Command => `${SOURCE} --expose-gc benchmarks/${program}`
 
 const RESTARTS =
-  'kill,nginx,hang-haproxy-tcp,hang-haproxy-http,hang-round-robin,etcd,webhook,in-flight-nginx,in-flight-haproxy-tcp'
+  'kill,nginx,hang-haproxy-tcp,hang-haproxy-http,hang-round-robin,etcd,webhook,in-flight-nginx,in-flight-haproxy-tcp,long-outage'
 const API = 'test/compatibility/api'
 const QUICK = ['format', 'layers', 'manifests', 'lint', 'types', 'unused']
 const BUILT = ['api', 'size', 'packages']

@@ -89,7 +89,9 @@ async function followJob(jobs: ResourceClient, name: string, { onLine, ...limits
 /** Resolves once the pod has stopped, so that the caller's next run cannot overlap this one. */
 async function removeJob(jobs: ResourceClient, name: string): Promise<void> {
   try {
-    const deleted = await jobs.delete(name, { propagationPolicy: 'Foreground', idempotent: true })
+    // Wait even for an outage that has outlasted an earlier call.
+    const wait = { waitForServerMs: Infinity, timeoutMs: 60_000 }
+    const deleted = await jobs.delete(name, { ...wait, propagationPolicy: 'Foreground', idempotent: true })
     await waitForDeletion(jobs, name, { deleted, timeoutMs: 60_000 })
   } catch (error) {
     if (!isNotFound(error)) throw error

@@ -14,11 +14,11 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 0.7 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 1.5 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.7 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 58 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 140.8 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 176.2 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 185.9 },
-  { entry: 'node', imports: 'connect', limitKb: 235 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 59.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 142.3 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 177.7 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 187.4 },
+  { entry: 'node', imports: 'connect', limitKb: 236.5 },
   { entry: 'extension', imports: 'defineResource', limitKb: 53.5 },
 ]
 

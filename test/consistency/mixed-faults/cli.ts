@@ -1,12 +1,15 @@
 // Checks that calls outlast overlapping faults: `pnpm suite mixed-faults --seeds 100`.
 // `--seeds 1 --from N` prints one program's requests. `--real` runs the fixed scenarios on a real kube-apiserver.
+// `--long` runs programs with outages of several minutes. `--against DIRECTORY` compares those with another checkout.
+import { resolve } from 'node:path'
 import { systemClock } from '@freshread/client'
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../support/real-server/real-server.ts'
 import { CLIENTS, type ClientName } from '../wiring/senders.ts'
 import { violationsOf } from './judge.ts'
+import { alwaysWaiting, longProgramOf, outageViolationsOf } from './long-outages.ts'
 import { type Cluster, type History, play, playOnMock } from './play.ts'
-import { programOf } from './program.ts'
+import { type Program, programOf } from './program.ts'
 import { SCENARIOS } from './scenarios.ts'
 
 const REAL_NOISE_MS = 20
@@ -16,6 +19,8 @@ const { values } = readOptions({
     seeds: { type: 'string', default: '100' },
     from: { type: 'string', default: '0' },
     real: { type: 'boolean', default: false },
+    long: { type: 'boolean', default: false },
+    against: { type: 'string' },
   },
 })
 const [seeds, from] = [Number(values.seeds), Number(values.from)]
@@ -30,11 +35,21 @@ process.exitCode = total.violations > 0 ? 1 : 0
 async function runOnMock(): Promise<void> {
   for (let seed = from; seed < from + seeds; seed++) {
     for (const client of CLIENTS) {
-      const history = await playOnMock(client, programOf(seed))
+      const program = values.long ? longProgramOf(seed) : programOf(seed)
+      const history = await playOnMock(client, program)
       if (seeds === 1) print(history)
-      report(`seed ${seed}, ${client}`, history, 0)
+      const ofOutages = values.long ? outageViolationsOf(history, await playReference(client, program)) : []
+      report(`seed ${seed}, ${client}`, history, [...violationsOf(history), ...ofOutages])
     }
   }
+}
+
+async function playReference(client: ClientName, program: Program): Promise<History> {
+  if (!values.against) return alwaysWaiting(() => playOnMock(client, program))
+  const other = (await import(resolve(values.against, 'test/consistency/mixed-faults/play.ts'))) as {
+    readonly playOnMock: typeof playOnMock
+  }
+  return other.playOnMock(client, program)
 }
 
 async function runOnRealServer(): Promise<void> {
@@ -46,7 +61,8 @@ async function runOnRealServer(): Promise<void> {
       // The clients share the scenario's stall, so they run side by side.
       const runs = clients.map(async (client) => {
         const cluster = await clusterOn(server, `${client.toLowerCase()}-${index}`)
-        report(`${name}, ${client}`, await play(client, program, cluster), REAL_NOISE_MS)
+        const history = await play(client, program, cluster)
+        report(`${name}, ${client}`, history, violationsOf(history, REAL_NOISE_MS))
       })
       await Promise.all(runs)
       console.log(`${name}:`, total)
@@ -71,8 +87,7 @@ async function clusterOn(server: RealServer, namespace: string): Promise<Cluster
   }
 }
 
-function report(subject: string, history: History, noiseMs: number): void {
-  const violations = violationsOf(history, noiseMs)
+function report(subject: string, history: History, violations: readonly string[]): void {
   for (const violation of violations) console.log(`${subject}: ${violation}`)
   total.calls += history.calls.length
   total.failed += history.calls.filter(({ failure }) => failure).length

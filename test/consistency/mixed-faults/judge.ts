@@ -11,7 +11,8 @@ const RETRY_BUDGET = 100
 export function violationsOf(history: History, noiseMs = 0): string[] {
   return history.calls.flatMap((call) => {
     const own = history.attempts.filter((attempt) => attempt.call === call.index)
-    return [lateEnd(call), needlessFailure(call, own, history), earlyRepeat(own, noiseMs), hiddenEffect(call, own)]
+    const ofWrite = [hiddenEffect(call, own), repeatedWrite(own), overtakenWrite(call, own, history)]
+    return [lateEnd(call), needlessFailure(call, own, history), earlyRepeat(own, noiseMs), ...ofWrite]
       .filter((problem) => problem !== undefined)
       .map((problem) => `call ${call.index} (${call.verb} ${call.name} at ${call.atMs} ms) ${problem}`)
   })
@@ -24,9 +25,12 @@ function lateEnd({ atMs, endedMs }: Call): string | undefined {
 function needlessFailure(call: Call, own: readonly Attempt[], history: History): string | undefined {
   if (!call.failure || history.program.faults.some(({ untilMs }) => untilMs > BRIEF_MS)) return undefined
   const last = own.findLast(({ method }) => method !== 'GET')
-  const isInDoubt = last?.fault === 'lost' || last?.fault === 'gateway' || last?.fault === 'dead-sockets'
-  if (isInDoubt || dependsOnHungAttempt(call, history) || hasUsedUpBudget(call, history)) return undefined
+  if (isInDoubt(last) || dependsOnHungAttempt(call, history) || hasUsedUpBudget(call, history)) return undefined
   return `failed needlessly after ${call.endedMs - call.atMs} ms: ${call.failure.message}`
+}
+
+function isInDoubt(write: Attempt | undefined): boolean {
+  return write?.fault === 'lost' || write?.fault === 'gateway' || write?.fault === 'dead-sockets'
 }
 
 /** Each retry after a 429 without Retry-After costs a token, and the manual promises no more than the budget. */
@@ -69,4 +73,19 @@ function hiddenEffect({ failure, endedMs }: Call, own: readonly Attempt[]): stri
   if (applied.length > 1) return 'was applied twice'
   if (applied.some(({ sentMs }) => sentMs > endedMs)) return 'was sent after it had ended'
   return applied.length > 0 && failure?.mayHaveBeenApplied === false ? 'was applied, but failed as unsent' : undefined
+}
+
+function repeatedWrite(own: readonly Attempt[]): string | undefined {
+  const repeated = own.filter(({ method }) => method !== 'GET').slice(0, -1)
+  return repeated.some(isInDoubt) ? 'was sent again, although it may have been applied' : undefined
+}
+
+function overtakenWrite(call: Call, own: readonly Attempt[], { calls, attempts }: History): string | undefined {
+  const last = own.findLast(({ method }) => method === 'PUT')
+  if (!last) return undefined
+  const overtaker = attempts.slice(0, attempts.indexOf(last)).find(({ method, call: index }) => {
+    const other = calls[index!]
+    return method === 'PUT' && other?.name === call.name && (other.atMs - call.atMs || other.index - call.index) > 0
+  })
+  return overtaker && `was sent after the later call ${overtaker.call}`
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { CLIENTS } from '../wiring/senders.ts'
 import { violationsOf } from './judge.ts'
+import { alwaysWaiting, longProgramOf, outageViolationsOf } from './long-outages.ts'
 import { playOnMock } from './play.ts'
 import { programOf } from './program.ts'
 import { SCENARIOS } from './scenarios.ts'
@@ -14,6 +15,13 @@ describe.each(CLIENTS)('%s', (client) => {
 
   it.each(SEEDS)('outlasts the faults of seed %i', async (seed) => {
     expect(violationsOf(await playOnMock(client, programOf(seed)))).toEqual([])
+  })
+
+  it.each(SEEDS)('waits once for each long outage of seed %i, and for every short one', async (seed) => {
+    const play = () => playOnMock(client, longProgramOf(seed))
+    const history = await play()
+    expect(violationsOf(history)).toEqual([])
+    expect(outageViolationsOf(history, await alwaysWaiting(play))).toEqual([])
   })
 })
 
@@ -33,6 +41,25 @@ describe('the checker', () => {
     const history = await playOnMock('fetch', SCENARIOS['two saves while Retry-After doubles'])
     const attempts = history.attempts.map((attempt) => ({ ...attempt, retryAfterMs: 2 * attempt.retryAfterMs! }))
     expect(violationsOf({ ...history, attempts })).toContainEqual(expect.stringContaining('despite a Retry-After'))
+  })
+
+  it('reports a call that waits for a long outage', async () => {
+    const history = await alwaysWaiting(() => playOnMock('fetch', longProgramOf(1)))
+    expect(outageViolationsOf(history, history)).toContainEqual(expect.stringContaining('waited again'))
+  })
+
+  it('reports a call that fails in a short outage', async () => {
+    const play = (options = {}) => playOnMock('fetch', longProgramOf(0), options)
+    const violations = outageViolationsOf(await play({ waitForServerMs: 5000 }), await play())
+    expect(violations).toContainEqual(expect.stringContaining('although every outage was short'))
+  })
+
+  it('reports writes that are sent out of order, or again after a lost response', async () => {
+    const history = await playOnMock('fetch', SCENARIOS['two saves while Retry-After doubles'])
+    const attempts = history.attempts.toReversed().map((attempt) => ({ ...attempt, fault: 'lost' as const }))
+    const violations = violationsOf({ ...history, attempts })
+    expect(violations).toContainEqual(expect.stringContaining('was sent after the later call'))
+    expect(violations).toContainEqual(expect.stringContaining('was sent again'))
   })
 
   it('reports an applied write that has failed as unsent', async () => {

@@ -48,7 +48,7 @@ export interface Program {
 
 const shares = (...values: number[]): fc.Arbitrary<number> => fc.constantFrom(...values)
 
-const KINDS: Readonly<Record<Fault['kind'], fc.Arbitrary<object>>> = {
+export const KINDS: Readonly<Record<Fault['kind'], fc.Arbitrary<object>>> = {
   stall: fc.record({ share: shares(1) }),
   throttling: fc.record({ share: shares(0.3, 0.6, 1), retryAfter: fc.constantFrom(1, 2, 8, 'doubling') }),
   'rate-limit': fc.record({ share: shares(0.1, 0.3) }),
@@ -60,7 +60,7 @@ const KINDS: Readonly<Record<Fault['kind'], fc.Arbitrary<object>>> = {
   slow: fc.record({ share: shares(0.5, 1), ms: fc.constantFrom(300, 1500) }),
 }
 
-const CALL = fc.record({
+export const CALL: fc.Arbitrary<PlannedCall> = fc.record({
   verb: fc.constantFrom(
     'create',
     'update',

@@ -27,7 +27,7 @@ describe.each(['axios', 'fetch'])('createOnce through %s', (transport) => {
       return createOnce(kube.resource('v1', 'configmaps').in(namespace), object, options)
     }
     const run = <T>(call: Promise<T>) => runUntilSettled(clock, call)
-    return { server, create, run, [Symbol.asyncDispose]: () => server.close() }
+    return { server, clock, create, run, [Symbol.asyncDispose]: () => server.close() }
   }
   const objectOf = (owner: string) => ({ metadata: { name: 'a', namespace: 'default', annotations: { owner } } })
   const ownerOf = ({ metadata }: KubeObject) => metadata?.annotations?.['owner']
@@ -83,6 +83,15 @@ describe.each(['axios', 'fetch'])('createOnce through %s', (transport) => {
     const error = await setup.run(setup.create(objectOf('me')).catch((thrown: unknown) => thrown))
     expect(error).toSatisfy(isAlreadyExists)
     expect(error).toSatisfy(mayHaveBeenApplied)
+  })
+
+  it('finds its object after an outage that outlasts the create', async () => {
+    await using setup = start()
+    const { server, clock } = setup
+    server.control.disruptNext({ effect: 'now', status: 502, match })
+    server.control.fail({ status: 503 })
+    clock.setTimeout(() => server.control.clearFaults(), 80_000)
+    expect(ownerOf(await setup.run(setup.create(objectOf('me'))))).toBe('me')
   })
 
   it("throws the create's error for an invalid name", async () => {

@@ -71,12 +71,12 @@ async function play(scenario: Scenario, cluster: Cluster): Promise<Report[]> {
   const target = { url: scenario.gateway ? GATEWAY_URL : cluster.primary.secureBase, token: USER }
   const traffic = new Traffic(target, scenario.operations ?? OPERATIONS, scenario.noticeMs)
   const during = async (interrupt: () => Promise<void>): Promise<void> => {
-    await Promise.all([traffic.send(scenario.durationMs), sleep(LEAD_MS).then(interrupt)])
+    await Promise.all([traffic.send(scenario.durationMs!), sleep(LEAD_MS).then(interrupt)])
   }
   try {
     await cluster.create(traffic.counters)
     const reports = await scenario.play({ cluster, target, traffic, during })
-    return [traffic.report(await cluster.stored()), ...(reports ?? [])]
+    return [...(scenario.durationMs ? [traffic.report(await cluster.stored())] : []), ...(reports ?? [])]
   } finally {
     await traffic.close()
   }

@@ -4,6 +4,7 @@ import type { Target } from './clients.ts'
 import type { Cluster } from './cluster.ts'
 import type { Gateway } from './gateways.ts'
 import { prepareApply } from './interrupted-apply.ts'
+import { timeFailures } from './long-outage.ts'
 import { watchResumption } from './resumption.ts'
 import type { Report, Traffic } from './traffic.ts'
 import { until } from './until.ts'
@@ -23,8 +24,8 @@ export interface Scenario {
   readonly gateway?: Gateway
   /** The operations that the clients perform. Default: all of them. */
   readonly operations?: readonly Operation[]
-  /** The period over which the calls are started. */
-  readonly durationMs: number
+  /** The period over which the calls are started. Without it, the scenario sends its own calls. */
+  readonly durationMs?: number
   /** Writes that begin within this time after an interruption starts may fail. Default: about two seconds. */
   readonly noticeMs?: number
   /** Runs the scenario, and must leave both replicas ready. May return reports to add to the traffic's report. */
@@ -95,6 +96,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
       await webhook.remove()
     },
   },
+  'long-outage': { play: async ({ cluster, target }) => [await timeFailures(cluster, target)] },
   'in-flight-nginx': killInFlight('nginx'),
   'in-flight-haproxy-tcp': killInFlight('haproxy-tcp'),
   'in-flight-haproxy-http': killInFlight('haproxy-http'),

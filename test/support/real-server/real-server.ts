@@ -33,8 +33,8 @@ export interface RealServerOptions {
 interface RestartOptions {
   readonly signal?: NodeJS.Signals
   readonly downMs?: number
-  /** Called once the process has ended. */
-  readonly onStopped?: () => void
+  /** Called once the process has ended. The server stays down until a returned promise settles. */
+  readonly onStopped?: () => unknown
 }
 
 export const defaultPort: number = Number(process.env['ORACLE_PORT'] ?? 18080)
@@ -152,7 +152,7 @@ export class RealServer {
   /** Restarts kube-apiserver and keeps etcd, so every watch cache reloads. By default, it stops gracefully. */
   async restart({ signal, downMs = 0, onStopped }: RestartOptions = {}): Promise<void> {
     await stop(this.#process('kube-apiserver'), signal)
-    onStopped?.()
+    await onStopped?.()
     await sleep(downMs)
     this.#startApiServer()
     await this.#untilReady()

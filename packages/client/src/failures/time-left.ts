@@ -10,6 +10,11 @@ export const SLOW_READ_MS: number = SERVER_WAIT_MS - 500
 export const SLOW_MS = 800
 /** The longest brief wait for a watch cache. A healthy one needs a few milliseconds. */
 export const BRIEF_PIN_MS = 250
+/**
+ * A 500 for a log or an exec is final after this long, because the server has already waited for the node. A kubelet
+ * that only restarts refuses the connection, which fails at once.
+ */
+export const DEAD_NODE_MS = 5000
 /** A request with no response for this long may be stuck. An abort before then counts as an ordinary cancellation. */
 export const MAYBE_STUCK_MS = 400
 

@@ -16,8 +16,16 @@ export class LruMap<Value> {
     return this.get(key) ?? this.set(key, create())
   }
 
+  get size(): number {
+    return this.#entries.size
+  }
+
   values(): Iterable<Value> {
     return this.#entries.values()
+  }
+
+  entries(): Iterable<[string, Value]> {
+    return this.#entries.entries()
   }
 
   delete(key: string): void {

@@ -83,7 +83,7 @@ describe("a session's timeoutMs", () => {
       ['at once', [failure]],
       ['late', [failure, { ...failure, after: 500 }]],
     ])('with probes that fail %s, the cause of a held write has no query', async (_when, script) => {
-      allowWarning('calls keep trying')
+      allowWarning('new calls stop waiting')
       const options = { timeoutMs: 70_000, waitForServerMs: 120_000 } as const
       const { clock, session, transport, http, fetch, sent, finish } = setUp(options, ...script)
       const events: unknown[] = []

@@ -7,7 +7,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocketServer } from 'ws'
 import { authoritiesOf, makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
-import { FreshReadSession, attachToPod, execInPod } from '../../src/index.ts'
+import { FreshReadSession, attachToPod, execInPod, systemClock } from '../../src/index.ts'
 import { type ConnectOptions, connect } from '../../src/node.ts'
 import { kubeconfigFile } from '../support/kubeconfig-file.ts'
 import { startTlsServer } from '../support/stubs/tls-server.ts'
@@ -196,6 +196,19 @@ describe('if the API server cannot connect to the node', () => {
     const { pods, node } = await setUp(true)
     node.refusals = Array.from({ length: 5 }, () => [code, body])
     await expect(execInPod(pods, 'a', ['ls'])).rejects.toMatchObject({ name: 'KubeError', code })
+    expect(node.handshakes).toBe(count)
+  })
+
+  it.each([
+    [4999, 2],
+    [5000, 1],
+  ])('after a handshake of %i ms, sends %i in all', async (ms, count) => {
+    let skippedMs = 0
+    const clock = { ...systemClock, monotonic: () => skippedMs }
+    const { pods, node, tls } = await setUp(true, { session: new FreshReadSession({ clock }) })
+    tls.server.prependOnceListener('upgrade', () => (skippedMs += ms))
+    node.refusals.push(REFUSAL)
+    await execInPod(pods, 'a', ['ls']).catch(() => {})
     expect(node.handshakes).toBe(count)
   })
 

@@ -23,6 +23,7 @@ const OUT_OF_TIME = { action: 'give-up', reason: 'deadline' } as const
 const SURFACE = { action: 'surface' } as const
 const FALL_BACK = { action: 'fall-back', ms: 0 } as const
 const paced = (ms: number) => ({ action: 'wait', ms, pacing: 'resource' }) as const
+const stillDown = (afterMs: number) => ({ action: 'give-up', reason: 'outage', afterMs }) as const
 const BACKOFF = { action: 'wait', ms: 500, pacing: 'retry-budget' } as const
 
 it.each<[string, AttemptResponse, Situation, Decision]>([
@@ -53,6 +54,27 @@ it.each<[string, AttemptResponse, Situation, Decision]>([
     forbidden,
     { isStarting: true },
     { step: { action: 'wait', ms: 250, pacing: 'outage' } },
+  ],
+  ['an outage is awaited', refused, {}, { step: { action: 'wait', ms: 250, pacing: 'outage', isDefaultRetry: true } }],
+  ['a long outage is not', refused, { isDownForLong: true, elapsedMs: 300 }, { step: stillDown(0) }],
+  ['a long outage still takes 250 ms', refused, { isDownForLong: true, elapsedMs: 10 }, { step: stillDown(240) }],
+  [
+    "a long outage ends a write's wait for a webhook",
+    classified({ status: 500 }, 0),
+    { isDownForLong: true, verb: 'create', refusal: 'admission' },
+    { step: stillDown(250) },
+  ],
+  [
+    'a write in doubt fails at once in a long outage, as in any other',
+    refused,
+    { isDownForLong: true, verb: 'create' },
+    { step: { action: 'give-up', reason: 'policy' } },
+  ],
+  [
+    'an operation with its own time keeps retrying in a long outage',
+    refused,
+    { isDownForLong: true, isLimitedByTime: true },
+    { step: { action: 'wait', ms: 250, pacing: 'outage', isDefaultRetry: true } },
   ],
   ['a Retry-After that ends in time is awaited', throttled(32), { elapsedMs: 73_000 }, { step: paced(32_000) }],
   ['a Retry-After that ends too late is not', throttled(32), { elapsedMs: 73_001 }, { step: OUT_OF_TIME }],
@@ -105,9 +127,9 @@ it.each<[string, AttemptResponse, Situation, Decision]>([
   ['a hidden Retry-After outlasts the ten retries of the backoff', hidden, { earlier: 10 }, { step: paced(1000) }],
   ['a hidden Retry-After lets a write be repeated', hidden, { verb: 'create' }, { step: paced(1000) }],
 ])('%s', (_, failed, situation, expected) => {
-  const { elapsedMs = 0, isStarting = false, hasThrottled = false, ...given } = situation
+  const { elapsedMs = 0, isStarting = false, hasThrottled = false, isDownForLong = false, ...given } = situation
   const request = { verb: 'list', replayable: true, earlier: 0, ...given } as const
-  expect(decide(failed, request, { isStarting, hasThrottled }, { limits: LIMITS, elapsedMs, random: 0 })).toEqual(
-    expected,
-  )
+  expect(
+    decide(failed, request, { isStarting, hasThrottled, isDownForLong }, { limits: LIMITS, elapsedMs, random: 0 }),
+  ).toEqual(expected)
 })

@@ -64,7 +64,7 @@ it.each([
   ['5', { waitForServerMs: 0 }, 30_000],
   ['32', { waitForServerMs: 0 }, 0],
 ])('a 503 with Retry-After %j and %j is an outage, and fails at %d ms', async (seconds, session, at) => {
-  allowWarning('calls keep trying')
+  allowWarning('new calls stop waiting')
   const { clock, failureOf } = setup(refuseWith(seconds), { status: 503, session })
   expect(await settle(clock, failureOf('a'))).toEqual({ code: 503, at })
 })

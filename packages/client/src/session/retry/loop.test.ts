@@ -5,8 +5,9 @@ import { CallTime } from './call-time.ts'
 import { type AttemptResponse, classified, noResponse } from '../../failures/classify.ts'
 import { RetryLoop } from './loop.ts'
 import { TrafficControl } from './traffic-control.ts'
-import type { Verb } from '../../protocol/request-path.ts'
+import { type Verb, parseRequest } from '../../protocol/request-path.ts'
 
+const request = parseRequest('GET', 'http://c/api/v1/pods')!
 const OK = classified({ status: 200 }, 0)
 const failure = (status: number) => (status ? classified({ status }, 0) : noResponse())
 
@@ -27,7 +28,7 @@ async function run(respond: () => AttemptResponse, conditions: Conditions = {}) 
   const loop = new RetryLoop<AttemptResponse>({
     settings: { clock, random: () => 0 },
     time,
-    traffic: new TrafficControl({ clock, retryBudget, cluster: 'c', resource: 'pods' }, time),
+    traffic: new TrafficControl({ clock, retryBudget, cluster: 'c', resource: 'pods', request }, time),
     retrySignal: signal,
     async attempt() {
       if (log.push(`send at ${clock.now()}`) > 100) endless.abort(new Error('The loop does not end'))

@@ -1,9 +1,4 @@
-// Tracks whether a cluster, or one of its API groups, may be down. Times are monotonic.
-//
-//         a request fails, or waits for a second in which no response comes from storage
-//   up ───────────────────────────────────────────────────────────────────────────────────► may be down
-//    ▲                                                                                         │
-//    └────────────── storage responds to a request that was sent after any failure ────────────┘
+// Tracks whether a cluster, or one of its API groups, may be down. `cluster-state.ts` shows the states. Times are monotonic.
 //
 // No timer watches for late requests. `isUp` looks for them when a write is about to be sent.
 import type { Clock } from '../../lib/clock.ts'

@@ -117,6 +117,8 @@ function canJoin(leader: Read<AdapterResponse>, call: Read<AdapterResponse>): bo
   const sentAt = leader.inFlight?.baseline.sentAt
   // Do not join a slow request, which may be hanging on a dead connection.
   if (sentAt && elapsedMs(sentAt, instantNow(leader.settings.clock)) >= MAYBE_STUCK_MS) return false
+  // A call that is too late to wait for an outage must not wait through an earlier one.
+  if (call.traffic.isDownForLong !== leader.traffic.isDownForLong) return false
   // A `token` function may hang for one call only.
   const hasOwnLogin = leader.exchange.loginBeforeSend && leader.exchange.customTransport
   if (hasOwnLogin && !sentAt && leader.time.elapsedMs >= MAYBE_STUCK_MS) return false
