@@ -23,7 +23,8 @@ async function outlast<T>(ms: number, work: () => Promise<T>): Promise<T> {
 it('an informer syncs', async () => {
   await cluster.create('a')
   const informer = new Informer(mapsOf(process.kube)).on('error', () => {})
-  await outlast(20_000, () => informer.start({ signal: cluster.signal }).whenSynced())
+  await outlast(20_000, () => informer.start().whenSynced())
+  informer.stop()
   expect(informer.store.list()).toHaveLength(1)
 })
 
