@@ -1,4 +1,4 @@
-// Counts the wrong results of two overlapping deploys of examples/backend on a real kube-apiserver, with and without its queue.
+// Counts the wrong results of two overlapping deploys of examples/backend on a real kube-apiserver, with and without runAction.
 //   pnpm bench deploys
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, KubeClient } from '@freshread/client'
@@ -57,7 +57,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   },
 }
 
-const BACKENDS: Readonly<Record<string, (apps: Apps) => Apps>> = { plain: (apps) => apps, queue: createHandlers }
+const BACKENDS: Readonly<Record<string, (apps: Apps) => Apps>> = { plain: (apps) => apps, lock: createHandlers }
 
 const rows: Record<string, Record<Outcome | 'retries', number>> = {}
 for (const [title, fault] of Object.entries(FAULTS)) {

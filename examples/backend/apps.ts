@@ -14,7 +14,8 @@ export interface Release {
 
 /** Each action is safe to repeat, so a user can complete one that has failed halfway. */
 export interface Apps {
-  deploy(name: string, release: Release): Promise<void>
+  /** @param signal cancels the deploy, unless that has begun to write */
+  deploy(name: string, release: Release, signal?: AbortSignal): Promise<void>
   stop(name: string): Promise<void>
   delete(name: string): Promise<void>
 }
@@ -42,10 +43,12 @@ export function createApps(kubeConfig: KubeConfig, session: FreshReadSession = n
   }
 
   return {
-    async deploy(name, release) {
+    async deploy(name, release, signal) {
       release.volumes.forEach(checkName)
       const current = await find(name)
       const claims = await claimsOf(name)
+      // An abort after the first write would leave half a deploy.
+      signal?.throwIfAborted()
       const wanted = release.volumes.map((volume) => claimName(name, volume))
       for (const claim of wanted) {
         const existing = claims.find(({ metadata }) => metadata?.name === claim)

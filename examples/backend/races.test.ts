@@ -1,4 +1,4 @@
-// The test of explore.test.ts for more pairs of actions. Each pair passes with the queue, and fails without it.
+// The test of explore.test.ts for more pairs of actions. Each pair passes with the lock, and fails without it.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { makeKubeConfig } from '@freshread/client/client-node'
 import { type Exploration, explore } from '@freshread/mock-server/explore'
@@ -57,7 +57,7 @@ function overlap({ actions: [first, second], ...expected }: Race, wrap: (apps: A
 }
 
 describe.each(RACES)('$title', { timeout: 60_000 }, (race) => {
-  test('pass with the queue', async () => {
+  test('pass with the lock', async () => {
     expect(await overlap(race, createHandlers)).toMatchObject({ unmet: [] })
   })
 

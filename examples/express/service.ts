@@ -1,9 +1,8 @@
 // An Express service that stores orders in Kubernetes, and can run as several processes.
 // FRESHREAD_URL is the API server's URL.
 import type { AddressInfo } from 'node:net'
-import { finished } from 'node:stream'
 import { KubeClient, freshReadToken, isAlreadyExists, isNotFound, type KubeObject } from '@freshread/client'
-import express, { type ErrorRequestHandler, type Request, type Response } from 'express'
+import express, { type ErrorRequestHandler, type Request } from 'express'
 
 const NAME = /^(?=.{1,253}$)[a-z0-9]+((-+|\.)[a-z0-9]+)*$/
 
@@ -15,13 +14,6 @@ const ordersOf = ({ freshRead: session }: Request): ReturnType<typeof KubeClient
   new KubeClient({ baseURL: process.env['FRESHREAD_URL']!, session }).resource('v1', 'configmaps', {
     namespace: 'default',
   })
-
-/** Aborts when the caller leaves, so that an abandoned order is not placed after an outage. */
-function signalFor(response: Response): AbortSignal {
-  const controller = new AbortController()
-  finished(response, () => controller.abort())
-  return controller.signal
-}
 
 // Express's default handler would send a stack trace. A 401 or 403 from Kubernetes is this service's fault.
 const reportError: ErrorRequestHandler = (error, _request, response, _next) => {
@@ -41,14 +33,15 @@ app.post('/orders', async (request, response) => {
     return void response.status(400).json({ message: 'Send JSON with an item, and a name of a-z, 0-9, "-" and "."' })
   }
   const order = { metadata: { name, labels: { app: 'orders' } }, data: { item } }
-  await ordersOf(request).create(order, { signal: signalFor(response) })
+  // The signal aborts when the caller leaves, so that an abandoned order is not placed after an outage.
+  await ordersOf(request).create(order, { signal: request.signal })
   response.status(201).json({ name })
 })
 app.get('/orders/:name', async (request, response) => {
   if (!NAME.test(request.params.name)) return void response.status(404).json({})
   // The order comes from an API server's watch cache, but includes the writes in this browser's cookie.
   const order = await ordersOf(request)
-    .get(request.params.name, { resourceVersion: '0', signal: signalFor(response) })
+    .get(request.params.name, { resourceVersion: '0', signal: request.signal })
     .catch((error: unknown) => {
       if (!isNotFound(error)) throw error
     })

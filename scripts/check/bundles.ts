@@ -31,6 +31,7 @@ const UNUSED = [
   'execInPod',
   'attachToPod',
   'runOperator',
+  'runAction',
   'the server would reject',
   'No newline at end of file',
 ]

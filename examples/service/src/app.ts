@@ -1,6 +1,5 @@
-import { finished } from 'node:stream'
 import { type KubeCache, type KubeClient, isKubeError } from '@freshread/client'
-import express, { type ErrorRequestHandler, type Express, type Response } from 'express'
+import express, { type ErrorRequestHandler, type Express, type Request, type Response } from 'express'
 
 const NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/
 /** A list keeps eight seconds of this for etcd, so a shorter deadline would leave a lagging watch little time. */
@@ -29,19 +28,19 @@ export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Exp
       return refuse(response, 400, 'Send an object whose values are strings')
     }
     const metadata = { name: request.params.name, labels: { app: 'settings' } }
-    await configMaps.create({ metadata, data: request.body }, { signal: signalFor(response) })
+    await configMaps.create({ metadata, data: request.body }, { signal: signalFor(request) })
     response.sendStatus(201)
   })
 
   app.get('/settings/:name', async (request, response) => {
-    const configMap = await settings.get(request.params.name, { signal: signalFor(response) })
+    const configMap = await settings.get(request.params.name, { signal: signalFor(request) })
     if (configMap) response.json(configMap.data ?? {})
     else response.sendStatus(404)
   })
 
-  app.get('/settings', async (_request, response) => {
+  app.get('/settings', async (request, response) => {
     // With `timeoutMs`, the list stops waiting for a lagging watch in time to ask the server.
-    const items = await settings.list({ signal: signalFor(response), timeoutMs: DEADLINE_MS })
+    const items = await settings.list({ signal: signalFor(request), timeoutMs: DEADLINE_MS })
     response.json(items.map(({ metadata }) => metadata?.name))
   })
 
@@ -53,14 +52,8 @@ function refuse(response: Response, status: number, message: string): void {
 }
 
 /** Aborts at the deadline, or when the connection closes because the caller has left or the service is stopping. */
-function signalFor(response: Response): AbortSignal {
-  const controller = new AbortController()
-  const deadline = setTimeout(() => controller.abort(), DEADLINE_MS)
-  finished(response, () => {
-    clearTimeout(deadline)
-    controller.abort()
-  })
-  return controller.signal
+function signalFor(request: Request): AbortSignal {
+  return AbortSignal.any([request.signal, AbortSignal.timeout(DEADLINE_MS)])
 }
 
 // Express's default handler would send a stack trace, and a KubeError's own message can name the API server. Callers

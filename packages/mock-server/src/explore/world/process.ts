@@ -37,12 +37,24 @@ export class Process {
   calls = 0
   call: CodeCall | undefined
 
+  constructor() {
+    releaseActionKeys()
+  }
+
   get over(): boolean {
     return this.signal.aborted
   }
 
   end(): void {
     this.#controller.abort(ended)
+    releaseActionKeys()
+  }
+}
+
+/** The requests of a killed program never end, so its actions would hold their keys of the client's `runAction` forever. */
+function releaseActionKeys(): void {
+  for (const key of Object.getOwnPropertySymbols(globalThis)) {
+    if (key.description?.startsWith('freshread.actions.')) Reflect.deleteProperty(globalThis, key)
   }
 }
 
