@@ -18,14 +18,16 @@ function judge(call: Call, { program, calls, sentMs, applied }: History): Record
   const abortMs = startedMs + abortAfterMs
   const position = applied.indexOf(id)
   // The programs also create objects that exist, and change deleted ones.
-  const isServed = hasSucceeded(call) || status === 404 || status === 409
+  const isChecked = call.verb === 'apply of a status'
+  const isServed = hasSucceeded(call) || status === 404 || status === 409 || (isChecked && status === 422)
   const mayFail = endedMs === abortMs || program.faults.some(({ durationMs }) => durationMs === LONG_OUTAGE_MS)
   return {
     'a write was applied before an earlier one':
       hasSucceeded(call) && earlier.some((other) => hasSucceeded(other) && applied.indexOf(other.id) > position),
     'a write was sent before an earlier one had ended': firstSentMs < turnMs,
     'a write was applied twice': applied.lastIndexOf(id) !== position,
-    'a write was delayed after its turn': Math.min(firstSentMs, endedMs) > turnMs && !mayWait(program, name, turnMs),
+    'a write was delayed after its turn':
+      Math.min(firstSentMs, endedMs) > turnMs && !isChecked && !mayWait(program, name, turnMs),
     'a call did not end': endedMs === Infinity || endedMs > abortMs,
     'a call failed': !isServed && !mayFail,
     'a write that was never sent is in doubt': !sentMs.has(id) && failure?.isInDoubt === true,

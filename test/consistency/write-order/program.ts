@@ -11,7 +11,7 @@ const WRITES = 40
 export const LONG_OUTAGE_MS = 70_000
 
 export interface Write {
-  readonly verb: (typeof VERBS)[number]
+  readonly verb: (typeof VERBS)[number] | 'apply of a status'
   readonly name: string
   /** The time since the previous call. With 0, both start in the same tick. */
   readonly pauseMs: number
@@ -61,4 +61,11 @@ export function programOf(seed: number): Program {
     maxConcurrentWrites: seed % 4 >= 2 ? constantFrom(1, 2, DEPLOYMENTS.length) : constant(undefined),
   })
   return sample(programs, { seed, numRuns: 1, unbiased: true })[0]!
+}
+
+/** Replaces the Deployments' patches with applies of only a status, before which a resource client reads the object. */
+export function withStatusApplies(program: Program): Program {
+  const replace = (each: Write): Write =>
+    each.verb === 'patch' && each.name !== LEASE ? { ...each, verb: 'apply of a status' } : each
+  return { ...program, writes: program.writes.map(replace) }
 }

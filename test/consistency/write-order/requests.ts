@@ -1,4 +1,4 @@
-import { type KubeClient, KubeError } from '@freshread/client'
+import { type KubeClient, KubeError, type KubeObject } from '@freshread/client'
 import type { HttpRequest } from '../../../packages/client/test/support/http-clients.ts'
 import { LEASE, type Write } from './program.ts'
 
@@ -7,6 +7,7 @@ export type Writer = (request: HttpRequest) => Promise<{ readonly status: number
 
 const DEPLOYMENTS_PATH = '/apis/apps/v1/namespaces/default/deployments'
 const LEASES_PATH = '/apis/coordination.k8s.io/v1/namespaces/default/leases'
+const APPLY_PATCH = 'application/apply-patch+yaml'
 const MERGE_PATCH = 'application/merge-patch+json'
 
 /** Returns the Lease or a Deployment, with `value` in its spec. */
@@ -23,11 +24,20 @@ function specOf(name: string, value: number): object {
   return name === LEASE ? { leaseTransitions: value } : { replicas: value }
 }
 
-/** Unlike `SENDERS.KubeClient`, this passes on a patch's content type. */
+/** Unlike `SENDERS.KubeClient`, this passes on a patch's content type, and checks an apply of only a status. */
 export function writerOf(kube: KubeClient): Writer {
   return async ({ method, path, headers, body, signal }) => {
+    const contentType = headers!['content-type']!
+    const object = contentType === APPLY_PATCH ? (JSON.parse(body as string) as KubeObject) : {}
     try {
-      await kube.request({ method, path, body, contentType: headers!['content-type']! }, { signal })
+      if ('status' in object) {
+        const fieldManager = new URLSearchParams(path.split('?')[1]).get('fieldManager')!
+        await kube
+          .resource('apps/v1', 'deployments', { namespace: 'default' })
+          .apply(object as {}, { fieldManager, signal })
+      } else {
+        await kube.request({ method, path, body, contentType }, { signal })
+      }
       return { status: 200 }
     } catch (error) {
       if (error instanceof KubeError) return { status: error.code }
@@ -56,7 +66,9 @@ export function requestOf({ verb, name }: Pick<Write, 'verb' | 'name'>, id: numb
     case 'delete':
       return request('DELETE', `/${name}`)
     case 'apply':
-      return request('PATCH', `/${name}`, whole, 'application/apply-patch+yaml')
+      return request('PATCH', `/${name}`, whole, APPLY_PATCH)
+    case 'apply of a status':
+      return request('PATCH', `/${name}`, { ...whole, spec: undefined, status: { replicas: id } }, APPLY_PATCH)
     case 'update':
       return request('PUT', `/${name}`, whole)
     case 'patch':

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { OrderedWrite } from '../../../packages/client/src/session/call/write/ordered-write.ts'
 import { orderViolationsOf } from './judge.ts'
 import { type History, WRITERS, playWrites } from './play.ts'
-import { LEASE, programOf } from './program.ts'
+import { LEASE, programOf, withStatusApplies } from './program.ts'
 import { withoutOrder } from './unordered.ts'
 
 const SEEDS = Array.from({ length: 16 }, (_, seed) => seed)
@@ -27,6 +27,14 @@ describe.each(Object.keys(WRITERS))('%s', (writer) => {
 
   it('produces the same history from the same seed', async () => {
     expect(await playWrites(writer, programOf(3))).toEqual(await playWrites(writer, programOf(3)))
+  })
+})
+
+describe.each(['KubeClient', 'KubeClient with axios'])('%s', (writer) => {
+  it.each(SEEDS)('keeps the place of an apply of only a status, with seed %i', async (seed) => {
+    const history = await playWrites(writer, withStatusApplies(programOf(seed)))
+    expect(orderViolationsOf(history)).toEqual([])
+    expect(history.calls.map(({ verb }) => verb)).toContain('apply of a status')
   })
 })
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { crd } from '../../../../../test/support/objects.ts'
 import { setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
-import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
-import { type ResourceClient, mayHaveBeenApplied } from '../../index.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
+import { FreshReadSession, type ResourceClient, mayHaveBeenApplied } from '../../index.ts'
 import { formatManifests } from '../../yaml.ts'
 
 const MANAGER = { fieldManager: 'operator' }
@@ -79,6 +79,37 @@ it('the later of two such applies wins, although the first read is slower', asyn
   before(READ, () => statusResponse(429, { details: { retryAfterSeconds: 1 } }))
   await run(Promise.all(['Starting', 'Running'].map((phase) => databases.apply(report(phase), MANAGER))))
   expect(await current()).toMatchObject(report('Running'))
+})
+
+it.each<[string, (setup: Setup) => Promise<unknown>, object | undefined]>([
+  ['a patch', ({ databases }) => databases.patch('db', { status: { phase: 'Newer' } }), report('Newer')],
+  ['a whole apply', ({ databases }) => databases.apply(whole, MANAGER), whole],
+  ['a delete', ({ databases }) => databases.delete('db'), undefined],
+])('%s does not overtake such an apply', async (_, write, expected) => {
+  const setup = await start({})
+  const { run, databases, before, current } = setup
+  await run(databases.apply(report('Starting'), MANAGER))
+  before(READ, () => statusResponse(429, { details: { retryAfterSeconds: 1 } }))
+  await run(Promise.all([databases.apply(report('Running'), MANAGER), write(setup)]))
+  expect(await current()).toEqual(expected && expect.objectContaining({ ...expected, metadata: expect.anything() }))
+})
+
+it('sees the spec of an earlier apply that has not been awaited', async () => {
+  const { run, databases, before, failure, current } = await start()
+  before(/^PATCH/, () => statusResponse(429, { details: { retryAfterSeconds: 1 } }))
+  const applied = databases.apply(whole, MANAGER)
+  expect((await failure(databases.apply(report('Running'), MANAGER))).message).toContain('would erase the "spec"')
+  await run(applied)
+  expect(await current()).toMatchObject(whole)
+})
+
+it("is checked even if the session's servers omit its cluster", async () => {
+  const managedFields = [{ manager: 'operator', operation: 'Apply', fieldsV1: { 'f:spec': {} } }]
+  const session = new FreshReadSession({ servers: ['https://other'] })
+  const { kube, requests } = stubClient(() => Response.json({ metadata: { managedFields } }), { session })
+  const databases = kube.resource('example.com/v1', 'databases', { namespace: 'default' })
+  await expect(databases.apply(report('Running'), MANAGER)).rejects.toThrow('would erase the "spec"')
+  expect(requests.map(({ method }) => method)).not.toContain('PATCH')
 })
 
 it.each([whole, identity, { ...whole, status: {} }])('any other apply reads nothing (%#)', async (object) => {
