@@ -80,15 +80,15 @@ export class EventRecorder {
 
   /** Resolves when the Events recorded so far have been written or dropped. Retries wait on the session's clock. */
   async flush(limits: CallLimits = {}): Promise<void> {
-    validateLimits('EventRecorder.flush', limits, LIMIT_RULES)
+    const checked = validateLimits('EventRecorder.flush', limits, LIMIT_RULES)
     return showingCaller(
       withDeadline(
         this.#client.session.options.clock,
-        limits,
+        checked,
         (signal) => abortable(this.#writer.settled(), signal),
         () => `${this.pending} Events to be written`,
       ),
-      limits.signal,
+      checked.signal,
     )
   }
 
