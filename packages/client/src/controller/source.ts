@@ -88,7 +88,7 @@ function informerSource(informer: Informer): Source {
     onChange(listener) {
       const onAdd = (object: KubeObject): void => listener(object, undefined)
       const onDelete = (object: KubeObject): void => listener(undefined, object)
-      for (const object of informer.store.list()) onAdd(object)
+      for (const object of internalsOf(informer).store.list()) onAdd(object)
       informer.on('add', onAdd).on('update', listener).on('delete', onDelete)
       return () => void informer.off('add', onAdd).off('update', listener).off('delete', onDelete)
     },

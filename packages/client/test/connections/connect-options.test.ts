@@ -2,11 +2,13 @@
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { inspect } from 'node:util'
+import { create } from 'axios'
 import { Agent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { stringify } from 'yaml'
 import { authoritiesOf, makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
-import { FreshReadSession, type KubeClient } from '../../src/index.ts'
+import { attachFreshRead } from '../../src/axios.ts'
+import { FreshReadSession, type KubeClient, mayHaveBeenApplied } from '../../src/index.ts'
 import { type ConnectOptions, connect } from '../../src/node.ts'
 import { nodeScript, printToken, temporaryFile, temporaryServer } from '../support/credential-setup.ts'
 import { kubeconfigFile } from '../support/kubeconfig-file.ts'
@@ -132,6 +134,36 @@ describe('config', () => {
     expect(proxy.requests).toHaveLength(0)
     await whoAmI(connect({ config, trusted: true }))
     expect(proxy.requests).toHaveLength(1)
+  })
+})
+
+describe("axios's proxy: false", () => {
+  async function send(host: string, noProxy?: string) {
+    const [server, proxy] = [await temporaryServer(), await temporaryServer()]
+    vi.stubEnv('HTTP_PROXY', proxy.url)
+    for (const name of ['NO_PROXY', 'no_proxy']) vi.stubEnv(name, noProxy)
+    await using kube = connect({
+      config: configWith({}, { server: server.url.replace('127.0.0.1', host) }),
+      trusted: true,
+    })
+    const http = create({ proxy: false })
+    attachFreshRead(http, kube)
+    const result = await http.post('/api/v1/namespaces', {}).catch((error: unknown) => error)
+    expect(proxy.requests).toEqual([])
+    return result
+  }
+
+  it('fails a request that HTTP_PROXY would receive', async () => {
+    const error = await send('[::ffff:127.0.0.1]')
+    expect(String(error)).toMatch(/cannot skip HTTP_PROXY.* to NO_PROXY/)
+    expect(mayHaveBeenApplied(error)).toBe(false)
+  })
+
+  it.each([
+    ['127.0.0.1', undefined],
+    ['[::ffff:127.0.0.1]', '*'],
+  ])('sends a request for %s with a NO_PROXY of %s', async (host, noProxy) => {
+    expect(await send(host, noProxy)).toMatchObject({ status: 200 })
   })
 })
 

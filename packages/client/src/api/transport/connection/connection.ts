@@ -16,6 +16,13 @@ export function createConnection(client: KubeSender): Connection {
     defaults: transport.withDefaults(timeoutMs === undefined ? {} : { timeoutMs }),
     axiosAdapter: clientAdapter,
     includes: (url) => isOfServer(baseURL, url),
-    open: (request, onRelease) => new LentCall(client, request, onRelease),
+    open(request, onRelease) {
+      try {
+        return new LentCall(client, request, onRelease)
+      } catch (error) {
+        request.stopUpload?.()
+        throw error
+      }
+    },
   }
 }
