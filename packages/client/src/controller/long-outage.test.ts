@@ -79,3 +79,23 @@ it.each([
   await cluster.clock.step(5500)
   expect(await cluster.server.dump('secrets')).toHaveLength(1)
 })
+
+it('a key whose calls keep waiting backs off as usual, so that it does not occupy the worker', async () => {
+  process.intercept = ({ url }) =>
+    url.endsWith('/secrets/broken') ? Response.json({ kind: 'Status', code: 503 }, { status: 503 }) : undefined
+  await cluster.create('broken')
+  const startedAt: number[] = []
+  const controller = new Controller({
+    for: new Informer(mapsOf(process.kube)),
+    baseDelayMs: 5000,
+    async reconcile() {
+      startedAt.push(cluster.clock.now())
+      // Another object's response ends the outage of this resource.
+      await secretsOf(process.kube).get('healthy', { ignoreNotFound: true })
+      await secretsOf(process.kube).get('broken')
+    },
+  })
+  void controller.on('error', () => {}).run({ signal: cluster.signal })
+  await cluster.clock.step(240_000)
+  expect(startedAt[3]! - startedAt[2]!).toBeGreaterThanOrEqual(60_000 + 20_000)
+})

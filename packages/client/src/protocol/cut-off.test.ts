@@ -4,6 +4,7 @@ import { settle } from '../../test/support/clusters/cluster.ts'
 import { POD, PODS, POD_LIST } from '../../test/support/stubs/recording-server.ts'
 import { stubClient } from '../../test/support/stubs/stub-client.ts'
 import { attachFreshRead } from '../adapters/axios/axios.ts'
+import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { isCutOff } from './cut-off.ts'
 
 const JSON_TYPE = { 'content-type': 'application/json' }
@@ -18,7 +19,7 @@ describe.each([
   it('is cut off at every shorter length, as text and in chunks', () => {
     for (let length = 0; length < whole.trimEnd().length; length++) {
       expect(isCutOff(headers, whole.slice(0, length), true), whole.slice(0, length)).toBe(true)
-      expect(isCutOff(headers, chunksOf(whole.slice(0, length)), true)).toBe(true)
+      expect(isCutOff(headers, [new Uint8Array(), ...chunksOf(whole.slice(0, length))], true)).toBe(true)
     }
     expect(isCutOff(headers, whole, true)).toBe(false)
     expect(isCutOff(headers, chunksOf(whole), true)).toBe(false)
@@ -33,10 +34,19 @@ it.each([
   ['a list without a final newline', LIST, headers],
   ["an application's JSON lines", '{"a":1}\n{"a":2}', headers],
   ['an array', '[1', headers],
+  ['a parsed empty array', [], headers],
   ['a parsed list', POD_LIST, headers],
   ['an empty body of another type', '', new Headers({ 'content-type': 'text/plain' })],
 ])('%s is not cut off', (_, content, given) => {
   expect(isCutOff(given, content, true)).toBe(false)
+})
+
+it('fetch retries a list whose byte stream is empty', async () => {
+  const empty = new ReadableStream({ type: 'bytes', start: (controller) => controller.close() })
+  const bodies = [empty, LIST]
+  const { kube, clock } = stubClient(() => Response.error())
+  const fetch = wrapFetch(async () => new Response(bodies.shift(), { headers }), kube.session)
+  expect(await (await settle(clock, fetch(kube.baseURL + PODS))).text()).toBe(LIST)
 })
 
 describe('axios', () => {

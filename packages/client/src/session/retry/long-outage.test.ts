@@ -139,6 +139,22 @@ describe('a held write in a long outage', () => {
     expect(sent.filter((request) => request === 'GET freshread-probe')).toHaveLength(1)
   })
 
+  it("shares one probe with a burst's other writes after the recovery", async () => {
+    const { begin, call, server, clock } = start(BROKEN)
+    await call()
+    server.respond = (url) => ({ ...(url.pathname.endsWith('probe') ? NO_PROBE : OK), after: 100 })
+    const calls = await settle(clock, Promise.all(Array.from({ length: 20 }, () => begin(LIST, POST))))
+    expect(calls.map(({ status }) => status)).toEqual(Array(20).fill(200))
+    expect(calls[0]!.sent.filter((request) => request.startsWith('GET'))).toEqual(['GET freshread-probe'])
+  })
+
+  it('fails within half a second in a burst', async () => {
+    const { begin, call, clock } = start(BROKEN)
+    await call()
+    const calls = await settle(clock, Promise.all(Array.from({ length: 20 }, () => begin(LIST, POST))))
+    expect(Math.max(...calls.map(({ ms }) => ms))).toBeLessThanOrEqual(500)
+  })
+
   it('is sent if its probe is only slow', async () => {
     const { call, server } = start(BROKEN)
     await call()
