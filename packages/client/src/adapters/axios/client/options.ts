@@ -26,7 +26,8 @@ export function refuseOwnTransport(config: Config): void {
   const { adapter, env, fetchOptions, decompress, responseEncoding } = config
   for (const name in REMEDIES) if (Reflect.get(config, name)) refuse(name, REMEDIES[name]!)
   // Such an adapter would send the request without the client's identity.
-  if (listOf(adapter).some((each) => typeof each === 'function')) refuse('adapter', OWN_TRANSPORT)
+  if (listOf(adapter).some((each) => typeof each === 'function'))
+    refuse('adapter', `${OWN_TRANSPORT}. If a cache plugin sets it, set that up before you attach`)
   if (env?.fetch) refuse('env.fetch', OWN_TRANSPORT)
   if (fetchOptions && 'dispatcher' in fetchOptions) refuse('fetchOptions.dispatcher', TLS)
   if (decompress === false) refuse('decompress: false', 'connect() always decompresses')

@@ -78,7 +78,7 @@ it.each([
   const { kube, requests } = stubClient(() => Response.json(POD))
   const body = createStream()
   await text(body as never)
-  await expect(kube.fetch(PODS, { method: 'POST', body: body as BodyInit })).rejects.toThrow(TypeError)
+  await expect(kube.fetch(PODS, { method: 'POST', body: body as BodyInit })).rejects.toThrow('has already been read')
   expect(requests).toEqual([])
 })
 
@@ -139,6 +139,16 @@ it.each<[string, (kube: KubeClient) => Promise<unknown>, object]>([
   const { kube, requests } = stubClient(() => json(LIST))
   await send(kube)
   expect(requests).toMatchObject([expected])
+})
+
+it('a cache plugin that was set up before attaching causes no warning', async () => {
+  const { kube, warnings } = stubClient(() => json(LIST))
+  const http = create()
+  const cached = { data: 'cached', status: 200, statusText: 'OK', headers: {} }
+  http.interceptors.request.use((config) => Object.assign(config, { adapter: async () => ({ ...cached, config }) }))
+  attachFreshRead(http, kube)
+  expect(await http.get(PODS)).toMatchObject({ data: 'cached' })
+  expect(warnings).toEqual([])
 })
 
 it("the error for a generated client's own host names kube.baseURL", async () => {
