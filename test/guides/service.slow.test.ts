@@ -108,8 +108,9 @@ it("fails with the outage's own error after waitForServerMs", async () => {
 
 it('ends a call at the deadline', async () => {
   const { logged, save } = await startOutage('DEADLINE_MS')
-  void save('red')
-  await logged('create aborted')
+  expect(await save('red')).toBe(500)
+  await logged('TimeoutError')
+  await logged('create failed')
 })
 
 it('ends the waiting calls and exits after SIGTERM', async () => {

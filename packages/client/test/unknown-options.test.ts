@@ -100,6 +100,7 @@ const CALLS: Record<string, Call> = {
   listTable: ({ pods }, o) => client.listTable(pods, o).all(),
   restartRollout: ({ kube }, o) => client.restartRollout(kube.resource('apps/v1', 'deployments').in('a'), 'a', o),
   retryOnConflict: (_, o) => client.retryOnConflict(nothing, o),
+  runAction: (_, o) => client.runAction({ key: 'a', ...o }, nothing),
 
   KubeCache: (_, o) => new client.KubeCache(o),
   'KubeCache.of': ({ cache, pods }, o) => cache.of(pods, o),

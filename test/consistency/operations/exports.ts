@@ -17,7 +17,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
     isAlreadyExists isForbidden
     isApplyError isConditionTrue isConflict isGone isJobFailedError isKubeError isNotFound labelsChanged
     listContexts makeKubeClient makeKubeConfig matchFields matchLabels matchSelector mayHaveBeenApplied microTime nextCondition
-    operatorManifests parseManifests parseQuantity parseRequest readinessOf removeCondition resourceKey setCondition
+    operatorManifests parseManifests parseQuantity parseRequest readinessOf removeCondition resourceKey runAction setCondition
     setControllerReference setOwnerReference systemClock triesOf`),
   ...members('CacheView', 'followInformers getSnapshot'),
   ...members('Controller', 'enqueue inspect isReady owns pauseUntil pendingKeys watches whenIdle'),

@@ -97,7 +97,7 @@ describe.each(['axios', 'fetch'])('createOnce through %s', (transport) => {
   it("throws the create's error for an invalid name", async () => {
     await using setup = start()
     const creating = setup.create({ metadata: { name: '../secrets/db', namespace: 'default' } })
-    await expect(setup.run(creating)).rejects.toThrow(/422|Invalid name/)
+    await expect(setup.run(creating)).rejects.toThrow('ConfigMap "../secrets/db" is invalid')
   })
 
   it("finds its object if the manifest's namespace is empty", async () => {

@@ -151,7 +151,9 @@ function judge(name: string, result: TimedResult, { interruption, latencyMs, req
   const lost = writes.filter(({ isInterrupted }) => isInterrupted)
   const isIdempotent = operation === 'idempotent update' && STACKS[name]!.hasOptions
   const mayRunOutOfTime = until - from > WAIT_MS && until - startedAt > WAIT_MS
-  const mayFail = mayRunOutOfTime || (!isIdempotent && lost.length > 0)
+  // A call does not wait for an outage that is older than its wait. `mixed-faults` checks how soon it fails.
+  const mayFailAtOnce = startedAt < until && startedAt - firstSentAt >= WAIT_MS
+  const mayFail = mayRunOutOfTime || mayFailAtOnce || (!isIdempotent && lost.length > 0)
   const broken = {
     'a write was sent into a known interruption': lost.some((write) => write.sentAt > knownAt),
     // Count the requests, because a repeated update leaves no trace in the stored objects.

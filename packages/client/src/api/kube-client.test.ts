@@ -28,7 +28,7 @@ beforeEach(async () => {
 afterEach(() => cluster.close())
 
 describe('KubeClient', () => {
-  it('refuses wrong options by name', () => {
+  it('refuses wrong options by name', async () => {
     expect(() => new KubeClient({ baseURL: 'https://c', baseUrl: 'https://c' } as never)).toThrow('option "baseUrl"')
     expect(() => new KubeClient({})).toThrow('option baseURL is missing')
     expect(() => new KubeClient({ baseUrl: 'http://h' } as never)).toThrow('did you mean "baseURL"?')
@@ -36,7 +36,7 @@ describe('KubeClient', () => {
     expect(() => kube.resource('v1', 'pods', { ns: 'default' } as never)).toThrow('unknown option "ns"')
     expect(() => kube.resource('', 'pods')).toThrow("apiVersion: must be like v1 or apps/v1, got ''")
     expect(() => kube.resource('apps', 'deployments')).toThrow("must be like v1 or apps/v1, got 'apps'")
-    expect(() => maps.patch('a', {}, 'replace' as never)).toThrow('type must be one of')
+    await expect(maps.patch('a', {}, 'replace' as never)).rejects.toThrow('type must be one of')
   })
 
   it.each([{ timeoutMS: 5 }, { namepsace: 'a' }, { pin: 'no' }])(
@@ -53,9 +53,9 @@ describe('KubeClient', () => {
   it('takes no name for no object, and not for all of them', async () => {
     await run(maps.create(map('a')))
     for (const name of ['', undefined as never]) {
-      expect(() => maps.get(name)).toThrow('name: must be the name of an object')
-      expect(() => maps.delete(name)).toThrow('name: must be the name of an object')
-      expect(() => maps.status.get(name)).toThrow('name: must be the name of an object')
+      await expect(maps.get(name)).rejects.toThrow('name: must be the name of an object')
+      await expect(maps.delete(name)).rejects.toThrow('name: must be the name of an object')
+      await expect(maps.status.get(name)).rejects.toThrow('name: must be the name of an object')
     }
     expect((await run(maps.get('a'))).metadata.name).toBe('a')
   })
@@ -263,11 +263,11 @@ describe('KubeClient', () => {
     expect(seen[0]!.headers.get('authorization')).toBe('Bearer t')
   })
 
-  it('refuses bad input, naming it', () => {
+  it('refuses bad input, naming it', async () => {
     expect(() => new KubeClient({})).toThrow('baseURL')
     expect(() => kube.resource('a/b/c', 'pods')).toThrow('apiVersion')
     expect(() => kube.resource('v1', '')).toThrow('resource')
-    expect(() => maps.update({ metadata: {} })).toThrow('metadata.name')
+    await expect(maps.update({ metadata: {} })).rejects.toThrow('metadata.name')
   })
 
   it('has a session of its own by default', () => {
@@ -329,8 +329,8 @@ describe('retryOnConflict', () => {
     expect(cluster.clock.pendingTimers).toBe(timers)
   })
 
-  it('refuses bad tries', () => {
-    expect(() => retryOnConflict(async () => {}, { tries: 0 })).toThrow('tries')
+  it('refuses bad tries', async () => {
+    await expect(retryOnConflict(async () => {}, { tries: 0 })).rejects.toThrow('tries')
   })
 })
 

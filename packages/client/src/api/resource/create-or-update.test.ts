@@ -76,8 +76,10 @@ describe('tries', () => {
     await expect(run(failed)).rejects.toThrow(/^mine$/)
   })
 
-  it.each([0, 1.5, NaN, '3'])('cannot be %j', (tries) => {
-    expect(() => maps.createOrUpdate(object, count, { tries: tries as number })).toThrow(/createOrUpdate: .*"tries"/)
+  it.each([0, 1.5, NaN, '3'])('cannot be %j', async (tries) => {
+    await expect(maps.createOrUpdate(object, count, { tries: tries as number })).rejects.toThrow(
+      /createOrUpdate: .*"tries"/,
+    )
   })
 })
 
@@ -86,9 +88,9 @@ it('obeys an inherited signal', async () => {
   await expect(run(maps.createOrUpdate({ metadata: { name: 'a' } }, count, options))).rejects.toThrow('stopped')
 })
 
-it('refuses bad input, naming it', () => {
-  expect(() => maps.createOrUpdate({ metadata: {} }, count)).toThrow('metadata.name')
-  expect(() => maps.createOrUpdate({ metadata: { name: 'a' } }, undefined as never)).toThrow('mutate')
+it('refuses bad input, naming it', async () => {
+  await expect(maps.createOrUpdate({ metadata: {} }, count)).rejects.toThrow('metadata.name')
+  await expect(maps.createOrUpdate({ metadata: { name: 'a' } }, undefined as never)).rejects.toThrow('mutate')
 })
 
 it('corrects drift that a frozen cache does not show', async () => {

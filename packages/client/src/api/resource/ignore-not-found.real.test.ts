@@ -104,8 +104,10 @@ it.each([
   await expect(resource.status.get(await createIn(resource), IGNORE)).rejects.toThrow('has no status subresource')
 })
 
-it('rejects a value that is not a boolean', () => {
-  expect(() => configMaps.delete('absent', { ignoreNotFound: 'false' as never })).toThrow('"ignoreNotFound" must be')
+it('rejects a value that is not a boolean', async () => {
+  await expect(configMaps.delete('absent', { ignoreNotFound: 'false' as never })).rejects.toThrow(
+    '"ignoreNotFound" must be',
+  )
 })
 
 it('names the methods that accept ignoreNotFound', async () => {

@@ -18,9 +18,9 @@ it.each([
   expect(update).toHaveBeenCalledTimes(attempts)
 })
 
-it('throws for an unknown option before the first attempt', () => {
+it('throws for an unknown option before the first attempt', async () => {
   const update = vi.fn()
-  expect(() => retryOnConflict(update, { retries: 3 } as object)).toThrow('"retries"; did you mean "tries"?')
+  await expect(retryOnConflict(update, { retries: 3 } as object)).rejects.toThrow('"retries"; did you mean "tries"?')
   expect(update).not.toHaveBeenCalled()
 })
 

@@ -21,13 +21,13 @@ function stubbed(apiVersion: string, plural: string) {
 describe('fieldManager', () => {
   it.each([undefined, {}, { fieldManager: '' }] as never[])(
     'is required in an apply with the options %j',
-    (options) => {
+    async (options) => {
       const { resource, requests } = stubbed('v1', 'pods')
       const pod = { metadata: { name } }
       const message = /"fieldManager" is required.*'freshread'/
-      expect(() => resource.apply(pod, options)).toThrow(message)
-      expect(() => resource.status.apply(pod, options)).toThrow(message)
-      expect(() => resource.patch(name, pod, 'apply', options)).toThrow(message)
+      await expect(resource.apply(pod, options)).rejects.toThrow(message)
+      await expect(resource.status.apply(pod, options)).rejects.toThrow(message)
+      await expect(resource.patch(name, pod, 'apply', options)).rejects.toThrow(message)
       expect(requests).toEqual([])
     },
   )
@@ -69,8 +69,10 @@ describe('an apply that conflicts with a create', () => {
     await expect(maps.apply(object(), takeOver)).rejects.toMatchObject({ code: 409 })
   })
 
-  it('refuses a takeOverFrom that is not an array', () => {
-    expect(() => maps.apply(object(), { ...takeOver, takeOverFrom: 'old' as never })).toThrow('must be an array')
+  it('refuses a takeOverFrom that is not an array', async () => {
+    await expect(maps.apply(object(), { ...takeOver, takeOverFrom: 'old' as never })).rejects.toThrow(
+      'must be an array',
+    )
   })
 })
 

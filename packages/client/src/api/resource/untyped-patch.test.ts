@@ -23,14 +23,14 @@ it.each([
   ['autoscaling/v1', 'horizontalpodautoscalers', 'finalizers', { metadata: { finalizers } }],
   ['v1', 'configmaps', 'finalizers', { metadata: { finalizers, resourceVersion: '' } }],
   ['v1', 'configmaps', 'ownerReferences', { metadata: { ownerReferences: [{}], resourceVersion: null } }],
-])('refuses an untyped patch of %s %s that sets %s', (apiVersion, plural, list, patch) => {
+])('refuses an untyped patch of %s %s that sets %s', async (apiVersion, plural, list, patch) => {
   const { resource, requests } = open(apiVersion, plural)
-  expect(() => resource.patch('web', patch)).toThrow(`the list "${list}" needs a type. Pass 'strategic'`)
+  await expect(resource.patch('web', patch)).rejects.toThrow(`the list "${list}" needs a type. Pass 'strategic'`)
   expect(requests).toEqual([])
 })
 
-it("refuses an untyped patch of a pod's containers through a subresource", () => {
-  expect(() => open('v1', 'pods').resource.subresource('resize').patch('web', template)).toThrow('needs a type')
+it("refuses an untyped patch of a pod's containers through a subresource", async () => {
+  await expect(open('v1', 'pods').resource.subresource('resize').patch('web', template)).rejects.toThrow('needs a type')
 })
 
 it.each(['merge', 'strategic'] as const)('sends a patch with the type %s', async (type) => {

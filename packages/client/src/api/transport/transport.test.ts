@@ -44,12 +44,12 @@ describe('user text', () => {
     expect(requests[0]!.url).toBe('http://kube.test/.other.test/x')
   })
 
-  it('escapes field values and validates labels', () => {
+  it('escapes field values and validates labels', async () => {
     expect(matchFields({ 'metadata.name': 'a,b=c\\', x: '' })).toBe('metadata.name=a\\,b\\=c\\\\,x=')
     expect(matchLabels({ 'example.com/app': 'web', tier: '' })).toBe('example.com/app=web,tier=')
     expect(() => matchLabels({ app: 'a,b' })).toThrow('Invalid label "app"="a,b"')
     expect(() => matchLabels({ 'app!': 'a' })).toThrow('Invalid label')
-    expect(() => setUp(ok).maps.deleteCollection({ labelSelector: [] as never })).toThrow('labelSelector')
+    await expect(setUp(ok).maps.deleteCollection({ labelSelector: [] as never })).rejects.toThrow('labelSelector')
   })
 })
 
