@@ -18,7 +18,7 @@ describe.each([
 ])("the server's %s list", (_, whole) => {
   it('is cut off at every shorter length, as text and in chunks', () => {
     for (let length = 0; length < whole.trimEnd().length; length++) {
-      expect(isCutOff(headers, whole.slice(0, length), true), whole.slice(0, length)).toBe(true)
+      expect(isCutOff(headers, whole.slice(0, length), true), `${length} characters`).toBe(true)
       expect(isCutOff(headers, [new Uint8Array(), ...chunksOf(whole.slice(0, length))], true)).toBe(true)
     }
     expect(isCutOff(headers, whole, true)).toBe(false)

@@ -10,7 +10,7 @@ const key = 'app/shop'
 let clock: FakeClock
 
 beforeEach(() => void (clock = new FakeClock(0)))
-afterEach(() => {
+afterEach(({ expect }) => {
   expect(clock.pendingTimers).toBe(0)
   expect(sharedState('actions', () => new Map()).size).toBe(0)
 })

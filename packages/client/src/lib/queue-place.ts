@@ -1,9 +1,9 @@
-import { Fifo } from '../../../lib/fifo.ts'
+import { Fifo } from './fifo.ts'
 
-/** Unfinished writes, by object. An empty queue is removed. */
+/** Unfinished writes or actions, by key. An empty queue is removed. */
 export type Queues<Write> = Map<string, Fifo<QueuePlace<Write>>>
 
-/** A write's place in the queue of one object. */
+/** The place of a write or an action in the queue of one key. */
 export class QueuePlace<Write> {
   readonly write: Write
   readonly #queues: Queues<Write>
