@@ -1,12 +1,14 @@
 // CPU of a vitest file that uses the kube fixture, against the same tests on hand-written MSW handlers. The fixture runs
-// alone, with the simulated cluster and with a CRD, and several of its files run with and without isolation. It installs
-// the tarballs into a temporary project, so run `pnpm build` first.
-//   pnpm exec node benchmarks/mock-server/fixture.ts [--tests 10] [--files 5] [--rounds 5] [--keep]
+// alone, with the simulated cluster and with CRDs, and several of its files run with and without isolation. It installs
+// the tarballs into a temporary project, so run `pnpm build` first. `--crds` replaces the twenty CRDs with a folder that
+// includes HTTPRoute.
+//   pnpm exec node benchmarks/mock-server/fixture.ts [--tests 10] [--files 5] [--rounds 5] [--crds FOLDER] [--keep]
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
+import { formatManifests } from '../../packages/client/src/yaml.ts'
 import { readOptions } from '../../scripts/options.ts'
 import { packTarballs } from '../../scripts/packaging/tarballs.ts'
 import { median } from '../statistics.ts'
@@ -16,6 +18,7 @@ const { values } = readOptions({
     tests: { type: 'string', default: '10' },
     files: { type: 'string', default: '5' },
     rounds: { type: 'string', default: '5' },
+    crds: { type: 'string' },
     keep: { type: 'boolean', default: false },
   },
 })
@@ -47,6 +50,16 @@ const HTTP_ROUTE = `
     },
   }`
 
+const loadInEachTest = (path: string): string => `${HTTP_ROUTE}
+  import { test } from '@freshread/mock-server/vitest'
+  test.beforeEach(async ({ kube }) => {
+    await kube.load(new URL('${path}', import.meta.url))
+  })`
+
+const loadOnce = (path: string): string => `${HTTP_ROUTE}
+  import { test } from '@freshread/mock-server/vitest'
+  test.override({ kubeOptions: { load: new URL('${path}', import.meta.url) } })`
+
 const SETUPS = {
   msw: `${CONFIG_MAP}
     import { http, HttpResponse } from 'msw'
@@ -67,13 +80,10 @@ const SETUPS = {
   cluster: `${CONFIG_MAP}
     import { test as base } from '@freshread/mock-server/vitest'
     const test = base.extend({ kubeOptions: { cluster: true } })`,
-  crd: `${HTTP_ROUTE}
-    import { readFileSync } from 'node:fs'
-    import { test } from '@freshread/mock-server/vitest'
-    const crd = JSON.parse(readFileSync('crd.json', 'utf8'))
-    test.beforeEach(async ({ kube }) => {
-      await kube.load(crd)
-    })`,
+  'one-crd-in-each-test': loadInEachTest('route.yaml'),
+  'one-crd-once': loadOnce('route.yaml'),
+  'twenty-crds-in-each-test': loadInEachTest('crds/'),
+  'twenty-crds-once': loadOnce('crds/'),
 }
 
 const TESTS = `
@@ -102,12 +112,25 @@ const CONFIG = `
 
 const folder = mkdtempSync(join(tmpdir(), 'freshread-benchmark-'))
 
-function readHttpRouteCrd(): object {
-  const crds = JSON.parse(gunzipSync(readFileSync(CRDS)).toString()) as Record<
-    string,
-    { spec: { names: { kind: string } } }
-  >
-  return Object.values(crds).find(({ spec }) => spec.names.kind === 'HTTPRoute')!
+interface Crd {
+  readonly kind: string
+  readonly metadata: { readonly name: string }
+  readonly spec: { readonly group: string; readonly names: { readonly kind: string } }
+}
+
+/** Writes HTTPRoute, and a folder with four copies of each real CRD in different groups. */
+function writeCrds(): void {
+  const crds = Object.values(JSON.parse(gunzipSync(readFileSync(CRDS)).toString()) as Record<string, Crd>)
+  writeFileSync(join(folder, 'route.yaml'), formatManifests(crds.filter(({ spec }) => spec.names.kind === 'HTTPRoute')))
+  if (values.crds) return cpSync(values.crds, join(folder, 'crds'), { recursive: true })
+  mkdirSync(join(folder, 'crds'))
+  for (const suffix of ['', '.a.example', '.b.example', '.c.example']) {
+    for (const { metadata, spec, ...crd } of crds) {
+      const name = metadata.name + suffix
+      const copy = { ...crd, metadata: { ...metadata, name }, spec: { ...spec, group: spec.group + suffix } }
+      writeFileSync(join(folder, 'crds', `${name}.yaml`), formatManifests([copy]))
+    }
+  }
 }
 
 function install(): void {
@@ -115,7 +138,8 @@ function install(): void {
   writeFileSync(join(folder, 'vitest.config.js'), CONFIG)
   for (const [name, setup] of Object.entries(SETUPS)) writeFileSync(join(folder, `${name}.test.js`), setup + TESTS)
   for (let i = 1; i <= fileCount; i++) writeFileSync(join(folder, `suite-${i}.test.js`), SETUPS.fixture + TESTS)
-  writeFileSync(join(folder, 'crd.json'), JSON.stringify(readHttpRouteCrd()))
+  writeCrds()
+  mkdirSync(join(folder, 'tmp'))
   const packages = [...Object.values(packTarballs(folder)), 'msw@3', 'vitest@5']
   execFileSync('npm', ['install', '--no-audit', '--prefer-offline', ...packages], { cwd: folder })
 }
@@ -129,7 +153,8 @@ function readCpuMs(file: string): number {
 function runVitest(...args: string[]): { worker: number; total: number } {
   const workers = join(folder, 'workers')
   mkdirSync(workers)
-  const env = { ...process.env, NODE_COMPILE_CACHE: undefined }
+  // The fixture keeps its compile cache in the temporary directory.
+  const env = { ...process.env, NODE_COMPILE_CACHE: undefined, TMPDIR: join(folder, 'tmp') }
   execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...args], { cwd: folder, env })
   const worker = readdirSync(workers).reduce((sum, file) => sum + readCpuMs(join('workers', file)), 0)
   rmSync(workers, { recursive: true })
@@ -165,19 +190,18 @@ function compareIsolation(): void {
 
 try {
   install()
-  const rounds = Array.from({ length: Number(values.rounds) }, () => ({
-    msw: run('msw'),
-    fixture: run('fixture'),
-    cluster: run('cluster'),
-    crd: run('crd'),
-  }))
+  console.log(`whole run with an empty compile cache: fixture ${run('fixture')['whole run'].toFixed(1)} ms`)
+  const names = Object.keys(SETUPS) as Setup[]
+  const runRound = (): Round => Object.fromEntries(names.map((name) => [name, run(name)])) as Round
+  const rounds = Array.from({ length: Number(values.rounds) }, runRound)
   compare(rounds, 'whole run', 'msw', 'fixture')
   compare(rounds, 'worker only', 'msw', 'fixture')
   compare(rounds, 'each further test', 'msw', 'fixture')
   compare(rounds, 'each further test', 'fixture', 'cluster')
-  compare(rounds, 'whole run', 'msw', 'crd')
-  compare(rounds, 'worker only', 'msw', 'crd')
-  compare(rounds, 'each further test', 'fixture', 'crd')
+  for (const crds of ['one-crd', 'twenty-crds'] as const) {
+    compare(rounds, 'whole run', `${crds}-once`, `${crds}-in-each-test`)
+    compare(rounds, 'each further test', `${crds}-once`, `${crds}-in-each-test`)
+  }
   compareIsolation()
 } finally {
   if (values.keep) console.log(`The project is in ${folder}`)

@@ -1,14 +1,12 @@
-import { readFileSync } from 'node:fs'
 import { KubeCache, KubeClient, findCondition, waitForCondition } from '@freshread/client'
-import { createKubeServer } from '@freshread/mock-server'
-import { expect, onTestFinished, test } from 'vitest'
+import type { KubeServer } from '@freshread/mock-server'
+import { test } from '@freshread/mock-server/vitest'
+import { onTestFinished } from 'vitest'
 import { websiteController } from './website-controller.ts'
 
-const crd = readFileSync(new URL('website.yaml', import.meta.url), 'utf8')
+test.override({ kubeOptions: { cluster: { delays: 'realistic' }, load: new URL('website.yaml', import.meta.url) } })
 
-async function start() {
-  const server = createKubeServer({ cluster: { delays: 'realistic' } })
-  await server.load(crd)
+async function start(server: KubeServer) {
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
   const cache = new KubeCache()
   const controller = websiteController(kube, cache)
@@ -19,13 +17,11 @@ async function start() {
     await running
     await kube.session.close()
     await cache.close()
-    await server.close()
   })
   const websites = kube.resource('example.com/v1', 'websites', { namespace: 'default' })
   await websites.create({ metadata: { name: 'docs' }, spec: { image: 'docs:1' } })
   const pods = async () => (await kube.resource('v1', 'pods', { namespace: 'default' }).list().all()).items
   return {
-    server,
     kube,
     websites,
     pods,
@@ -34,8 +30,8 @@ async function start() {
   }
 }
 
-test('a new Website becomes ready, and records an Event', async () => {
-  const { server, websites, pods, settled } = await start()
+test('a new Website becomes ready, and records an Event', async ({ kube: server, expect }) => {
+  const { websites, pods, settled } = await start(server)
   await waitForCondition(websites, 'docs', 'Ready')
   expect(await pods()).toMatchObject([{ status: { phase: 'Running' } }])
 
@@ -43,8 +39,8 @@ test('a new Website becomes ready, and records an Event', async () => {
   expect(await server.dump('events')).toContainEqual(expect.objectContaining({ message: 'Serving docs:1', count: 1 }))
 })
 
-test('a Website is not ready until its new image runs', async () => {
-  const { server, websites, settled } = await start()
+test('a Website is not ready until its new image runs', async ({ kube: server, expect }) => {
+  const { websites, settled } = await start(server)
   await settled()
 
   await server.cluster.holdPods()
@@ -57,8 +53,8 @@ test('a Website is not ready until its new image runs', async () => {
   expect(findCondition(await websites.get('docs'), 'Ready')).toMatchObject({ status: 'True', observedGeneration: 2 })
 })
 
-test('a Website is not ready if admission denies its new image', async () => {
-  const { server, kube, websites, controller, settled } = await start()
+test('a Website is not ready if admission denies its new image', async ({ kube: server, expect }) => {
+  const { kube, websites, controller, settled } = await start(server)
   await settled()
   await server.load(`
 apiVersion: admissionregistration.k8s.io/v1
@@ -88,8 +84,8 @@ spec: { policyName: images, validationActions: [Deny] }
   await waitForCondition(websites, 'docs', 'Ready')
 })
 
-test('a Website stays ready through a server error', async () => {
-  const { server, websites, controller, settled } = await start()
+test('a Website stays ready through a server error', async ({ kube: server, expect }) => {
+  const { websites, controller, settled } = await start(server)
   await settled()
   const failed = new Promise((resolve) => controller.on('error', resolve))
   server.control.fail({ status: 500, match: { verb: 'patch', resource: 'configmaps' } })
@@ -100,8 +96,11 @@ test('a Website stays ready through a server error', async () => {
   expect(findCondition(await websites.get('docs'), 'Ready')).toMatchObject({ status: 'True' })
 })
 
-test("a Website leaves someone else's Deployment alone, and says why it is not ready", async () => {
-  const { kube, websites, controller } = await start()
+test("a Website leaves someone else's Deployment alone, and says why it is not ready", async ({
+  kube: server,
+  expect,
+}) => {
+  const { kube, websites, controller } = await start(server)
   const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })
   const labels = { app: 'blog' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'theirs' }] } }
@@ -114,8 +113,8 @@ test("a Website leaves someone else's Deployment alone, and says why it is not r
   expect((await deployments.get('blog')).spec.template).toMatchObject(template)
 })
 
-test('a deleted Website leaves nothing behind', async () => {
-  const { server, kube, websites, pods, settled } = await start()
+test('a deleted Website leaves nothing behind', async ({ kube: server, expect }) => {
+  const { kube, websites, pods, settled } = await start(server)
   const listings = kube.resource('v1', 'configmaps', { namespace: 'kube-public' })
   await settled()
   expect(await listings.get('website.default.docs')).toMatchObject({ data: { image: 'docs:1' } })

@@ -21,6 +21,7 @@ const esm = defineConfig({
   outputOptions: { comments: { jsdoc: false } },
   // package.json promises .mjs, whatever its type says.
   fixedExtension: true,
+  // Inlining re2js, protobuf and the hashes would save a test file only about 30 ms, and users could not update them.
   // Matches package names and `node:` modules, but not a Windows path such as `c:\src`.
   deps: { neverBundle: [/^[a-z@][^:]/] },
   plugins: [

@@ -12,7 +12,7 @@ import {
  * Versions that can be emulated, oldest first.
  *
  * A version selects the cache's behaviour and the defaults of the feature gates. In the mock server, it is also the
- * Pod Security policy version that `latest` refers to, and `/version` reports it as `emulationMinor`. Every version
+ * Pod Security policy version that `latest` refers to, and `/version` reports it. Every version
  * exposes the metrics of 1.38, except for two stages of an event's dispatch time.
  *
  * The versions respond differently to reads while the cache lags behind etcd (see docs/reference/watch-cache.md). They

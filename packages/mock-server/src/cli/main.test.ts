@@ -176,6 +176,45 @@ describe('freshread run', { timeout: 60_000 }, () => {
     expect(config.getContextObject(config.currentContext)?.namespace).toBe('ops')
   })
 
+  it.each([
+    [[], 403],
+    [['--authorization-mode', 'AlwaysAllow'], 200],
+  ])(
+    '--service-account with %j gives an account without a Role %i, and FRESHREAD_URL stays the admin',
+    async (flags, status) => {
+      const objects = join(folder, `account-${status}.yaml`)
+      await writeFile(objects, '{ apiVersion: v1, kind: ServiceAccount, metadata: { name: x, namespace: ops } }')
+      const script = `
+      const { KUBECONFIG, FRESHREAD_URL } = process.env
+      const [, token] = /token: "?([\\w.-]+)/.exec(fs.readFileSync(KUBECONFIG, 'utf8'))
+      for (const headers of [{ authorization: 'Bearer ' + token }, {}])
+        console.log(String((await fetch(FRESHREAD_URL + '/api/v1/secrets', { headers })).status))`
+
+      const result = await freshread(
+        'run',
+        '--load',
+        objects,
+        '--service-account',
+        'ops/x',
+        ...flags,
+        process.execPath,
+        '-e',
+        script,
+      )
+
+      expect(result).toMatchObject({ stdout: `${status}\n200\n`, stderr: '' })
+    },
+  )
+
+  it('warns that --service-account has no effect on kubectl with --no-tls', async () => {
+    const objects = join(folder, 'account-plain.yaml')
+    await writeFile(objects, '{ apiVersion: v1, kind: ServiceAccount, metadata: { name: x, namespace: ops } }')
+
+    const { stderr } = await freshread('run', '--load', objects, '--service-account', 'ops/x', '--no-tls', 'true')
+
+    expect(stderr).toContain('kubectl sends no token')
+  })
+
   it("uses a shell's exit codes if the command is missing or killed", async () => {
     const [missing, killed] = await Promise.all([
       freshread('run', '--no-tls', 'no-such-command'),

@@ -22,6 +22,7 @@ import {
 import type { KubeServer } from '../server/kube-server.ts'
 import { failureReport } from './failure-report.ts'
 import { serve, type ServedKubeServer, type ServeOptions } from './http.ts'
+import { type LoadOption, loadOnce } from './load-once.ts'
 import { kubeMatchers } from './matchers.ts'
 
 /** The fixtures that each test can use. */
@@ -32,8 +33,8 @@ export interface KubeFixture {
 
 /** The worker-scoped fixtures, which all tests of a Playwright worker share. */
 export interface KubeWorkerFixture {
-  /** Options of `serve()`. Set them under `use` in the configuration, or with `test.use()` at the top of a file. */
-  kubeOptions: ServeOptions
+  /** Options of `serve()`, and `load`. Set them under `use` in the configuration, or with `test.use()` at the top of a file. */
+  kubeOptions: ServeOptions & LoadOption
   /**
    * The worker's server. Use it in your own worker-scoped fixtures, for example to start a backend with its
    * `kubeconfig`.
@@ -76,16 +77,23 @@ export const test: TestType<
   kubeOptions: [{}, { scope: 'worker', option: true }],
   kubeServer: [
     async ({ kubeOptions }, use) => {
-      const served = await serve(kubeOptions)
-      await use(served)
-      await served.close()
+      const { load, ...options } = kubeOptions
+      const served = await serve(options)
+      try {
+        await loadOnce(served.server, load, options)
+        await use(served)
+      } finally {
+        await served.close()
+      }
     },
     { scope: 'worker' },
   ],
   kube: [
-    async ({ kubeServer }, use, testInfo) => {
+    async ({ kubeServer, kubeOptions }, use, testInfo) => {
+      const { load, ...options } = kubeOptions
       const { server, close: _, ...address } = kubeServer
       await server.reset()
+      await loadOnce(server, load, options)
       await letClientsSeeClosedSockets()
       // A page that outlives its test reopens its watches during that wait.
       server.journal.clear()

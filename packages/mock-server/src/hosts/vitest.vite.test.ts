@@ -345,6 +345,34 @@ async function startApplication() {
 
 const application = await startApplication()
 
+describe.each([false, true])('the option load, with cluster: %s', (cluster) => {
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'a' },
+    spec: { containers: [{ name: 'a', image: 'a' }] },
+  }
+  const loaded = test.extend<Pick<KubeFixture, 'kubeOptions'>>({ kubeOptions: { cluster, load: [MAP, pod] } })
+  let lastVersion = 0
+
+  for (const round of [1, 2, 3])
+    loaded(`gives a test its own objects, at rising versions (${round})`, async ({ kube }) => {
+      expect(kube.journal.entries()).toEqual([])
+      const { metadata } = await (await fetch(`${real.maps}/a`)).json()
+      expect(Number(metadata.resourceVersion)).toBeGreaterThan(lastVersion)
+      lastVersion = Number(metadata.resourceVersion)
+      expect(await remove()).toBe(200)
+
+      if (cluster) await kube.cluster.settled()
+      const { status } = await (await kube.fetch('/api/v1/namespaces/default/pods/a')).json()
+      expect(status.phase).toBe(cluster ? 'Running' : 'Pending')
+    })
+
+  const invalid = test.extend<Pick<KubeFixture, 'kubeOptions'>>({ kubeOptions: { cluster, load: 'kind: Pod' } })
+  for (const round of [1, 2])
+    invalid.fails(`fails a test if its input is invalid (${round})`, ({ kube }) => expect(kube).toBeDefined())
+})
+
 describe('a server in this process', () => {
   afterAll(application.close)
   const paths = ['/healthz', '/readyz/db', '/version', '/api', '/api/v1/users', '/apis/docs', '/openapi/v3']

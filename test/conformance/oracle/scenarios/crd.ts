@@ -406,6 +406,42 @@ const scenarios: readonly Scenario[] = [
       get('list', P('g-fr', 'colds')),
     ],
   },
+  {
+    name: 'crd-cel-type-cost',
+    steps: Object.entries({
+      equal: 'type(self.a) == type(self.b)',
+      different: 'type(self.a) != type(self.b)',
+      named: 'type(self.a) == string',
+      listed: 'type(self.a) in [int, string]',
+      optional: 'optional.of(type(self.a)) == optional.of(type(self.b))',
+      values: 'self.a == self.b',
+    }).flatMap(([id, rule]) => {
+      const either = { 'x-kubernetes-int-or-string': true }
+      const pair = { type: 'object', properties: { a: either, b: either }, 'x-kubernetes-validations': [{ rule }] }
+      return Object.entries({ one: pair, many: { type: 'array', items: pair } }).map(([count, spec]) => {
+        const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } }
+        return post(`${id}-${count}`, `${DEFINITIONS}?dryRun=All`, crd('pairs', 'Pair', {}, { schema }))
+      })
+    }),
+  },
+  {
+    name: 'crd-delete-collection',
+    steps: [
+      ns('g-dc'),
+      post('crd', DEFINITIONS, crd('swepts', 'Swept')),
+      { sleep: 2500 },
+      post('create', P('g-dc', 'swepts'), {
+        ...cr('Swept', 'a', { size: 1 }),
+        metadata: { name: 'a', finalizers: ['example.com/keep'] },
+      }),
+      del('delete-collection', `${DEFINITIONS}?fieldSelector=metadata.name%3Dswepts.gold.example.com`),
+      { sleep: 1500 },
+      get('crd-is-gone', `${DEFINITIONS}/swepts.gold.example.com`),
+      post('crd-again', DEFINITIONS, crd('swepts', 'Swept')),
+      { sleep: 2500 },
+      get('object-is-back', `${P('g-dc', 'swepts')}/a`),
+    ],
+  },
 ]
 
 /** Gives each scenario its own API group, so that their CRDs do not collide. */

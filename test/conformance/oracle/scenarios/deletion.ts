@@ -2,6 +2,7 @@ import type { Scenario } from '../../engine/scenario.ts'
 import { ns, cmBody, get, post, put, del, patch, watch, collect } from '../../engine/steps.ts'
 
 const base = (n: string): string => `/api/v1/namespaces/${n}/configmaps`
+const CLASSES = '/apis/scheduling.k8s.io/v1/priorityclasses'
 const pod = (name: string, meta: object = {}) => ({
   apiVersion: 'v1',
   kind: 'Pod',
@@ -192,6 +193,17 @@ export default [
         base('g-own'),
         cmBody('bad2', { k: 'v' }, { ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'o1' }] }),
       ),
+    ],
+  },
+  {
+    name: 'delete-system-priority-class',
+    steps: [
+      del('by-name', `${CLASSES}/system-node-critical`),
+      del('dry-run', `${CLASSES}/system-node-critical?dryRun=All`),
+      del('in-collection', `${CLASSES}?fieldSelector=metadata.name%3Dsystem-node-critical`),
+      get('gone', `${CLASSES}/system-node-critical`),
+      del('missing', `${CLASSES}/system-node-critical`),
+      post('restore', CLASSES, { metadata: { name: 'system-node-critical' }, value: 2_000_001_000 }),
     ],
   },
 ] satisfies Scenario[]

@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { setupKubeServer } from '@freshread/mock-server/msw'
+import { blockRealClusters, setupKubeServer } from '@freshread/mock-server/msw'
 
 const SERVER = `http.createServer((_, response) => response.end())
   .listen(0, '127.0.0.1', function () { console.log(String(this.address().port)) })`
@@ -17,3 +17,15 @@ test("a request after close() fails with the guard's code", async () => {
     cluster.kill()
   }
 }, 60_000)
+
+// A child inherits the environment of the process, and not the copy that Jest gives a test file.
+test('blockRealClusters() hides the kubeconfig from a child process', async () => {
+  const lift = await blockRealClusters()
+  try {
+    expect(String(execFileSync(process.execPath, ['--print', 'process.env.KUBECONFIG']))).toMatch(
+      /test-kubeconfig\.yaml/,
+    )
+  } finally {
+    lift()
+  }
+})

@@ -17,3 +17,10 @@ test('watches over WebSocket under fake timers', async ({ kube, expect, onTestFi
   expect(JSON.parse((await message).data)).toMatchObject({ type: 'ADDED', object: { metadata: { name: 'a' } } })
   expect(kube).toHaveReceivedRequest({ verb: 'watch' })
 })
+
+const loaded = test.extend({ kubeOptions: { load: '{ apiVersion: v1, kind: Secret, metadata: { name: a } }' } })
+for (const round of [1, 2]) {
+  loaded(`starts with the objects of the option load (${round})`, async ({ expect }) => {
+    expect((await fetch(`${secrets}/a`, { method: 'DELETE' })).status).toBe(200)
+  })
+}

@@ -10,22 +10,27 @@ import type {
 /** One version of a CRD, with its schema and its compiled CEL rules. */
 export class SchemaVersion {
   readonly name: string
-  /**
-   * The schema, if the version has one. Unknown fields are pruned from its default values, unless the CRD sets
-   * `preserveUnknownFields`.
-   */
-  readonly schema: JsonSchemaProps | undefined
   readonly subresources: CustomResourceSubresources
   readonly version: CustomResourceDefinitionVersion
+  readonly #preservesUnknownFields: boolean
+  #pruned: JsonSchemaProps | undefined
   #cel: CelValidator | undefined
   #compiled = false
 
   constructor(version: CustomResourceDefinitionVersion, preserveUnknownFields: boolean) {
-    const schema = version.schema?.openAPIV3Schema
     this.name = version.name ?? ''
     this.version = version
     this.subresources = version.subresources ?? {}
-    this.schema = schema === undefined || preserveUnknownFields ? schema : pruneDefaults(schema)
+    this.#preservesUnknownFields = preserveUnknownFields
+  }
+
+  /**
+   * The schema, if the version has one. Unknown fields are pruned from its default values, unless the CRD sets
+   * `preserveUnknownFields`. That happens on first use, because a test uses few of the CRDs that it loads.
+   */
+  get schema(): JsonSchemaProps | undefined {
+    const schema = this.version.schema?.openAPIV3Schema
+    return schema === undefined || this.#preservesUnknownFields ? schema : (this.#pruned ??= pruneDefaults(schema))
   }
 
   get hasStatus(): boolean {

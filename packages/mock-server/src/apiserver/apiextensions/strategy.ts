@@ -56,7 +56,6 @@ export function customResourceStrategy(
 ): Strategy {
   const schemaVersion = schemaVersions(crd).get(version)
   if (schemaVersion === undefined) throw new TypeError(`${crd.metadata.name ?? ''} has no version ${version}`)
-  const { schema } = schemaVersion
   const { group = '', names = {} } = crd.spec ?? {}
   const apiVersion = `${group}/${version}`
   const terminating = isTerminating(crd)
@@ -65,7 +64,7 @@ export function customResourceStrategy(
   const view = (object: KubeObject): KubeObject => ({ ...object, apiVersion })
   return {
     coerce: (object) => coerceObject(object, schemaVersion, crd.spec?.preserveUnknownFields === true),
-    setDefaults: (object) => applyDefaults(object, schema),
+    setDefaults: (object) => applyDefaults(object, schemaVersion.schema),
     prepareForCreate: (object) => {
       if (terminating) {
         const text = 'create not allowed while custom resource definition is terminating'

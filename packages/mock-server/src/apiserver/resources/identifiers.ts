@@ -9,6 +9,8 @@ import { generateName, newUid } from './system-fields.ts'
  * of kind, namespace and name (or `generateName`) therefore has its own random sequence.
  */
 export class Identifiers {
+  /** The number of uids and names so far. */
+  generated = 0
   readonly #seed: number | undefined
   /** The number of values that each sequence has produced. */
   readonly #counts = new Map<string, number>()
@@ -43,6 +45,7 @@ export class Identifiers {
   }
 
   #generate(format: (random: () => number) => string, purpose: string, kind: string, metadata: ObjectMeta): string {
+    this.generated++
     if (this.#seed === undefined) return format(Math.random)
     const collection = `${kind}/${metadata.namespace ?? ''}`
     const sequence = `${purpose} ${collection}/${metadata.name || metadata.generateName || ''}`

@@ -349,7 +349,7 @@ function literalSize(expr: Expr): Range | undefined {
   return value === null || typeof value !== 'object' || value instanceof Uint ? one : undefined
 }
 
-const scalars: ReadonlySet<CelKind> = new Set(['bool', 'double', 'duration', 'int', 'timestamp', 'uint'])
+const scalars: ReadonlySet<CelKind> = new Set(['bool', 'double', 'duration', 'int', 'timestamp', 'type', 'uint'])
 
 function isScalar(type: CelType): boolean {
   if (type.kind === 'opaque' && type.name === 'optional_type') return isScalar(type.params[0]!)

@@ -8,11 +8,10 @@ import {
   type OptionNames,
 } from '@freshread/core/apiserver'
 import { fieldsAt } from '../../apiserver/resources/fields.ts'
-import type { VerbHost } from '../../apiserver/request/scope.ts'
 import { pendingStallChecks } from '../../hosts/readable-body.ts'
 import { printWarning } from '../../lib/terminal.ts'
-import type { LoopbackClient } from '../loopback-client.ts'
 import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
+import type { LoadCache, LoadTarget } from './load-cache.ts'
 import type { Warn } from './prepare-object.ts'
 import { lacksRequiredKey, redactionWarnings, repairSecret } from './redacted-secret.ts'
 import { resourceOf, skipWarning } from './resource-of.ts'
@@ -45,12 +44,6 @@ export interface LoadOptions extends WarningOptions {
   readonly onProgress?: (stored: number, all: number) => void
 }
 
-/** The parts of a server that loading needs. */
-interface LoadTarget {
-  readonly verbs: VerbHost
-  readonly loopback: LoopbackClient
-}
-
 const OPTION_NAMES: OptionNames<LoadOptions> = { strict: true, onWarning: true, onProgress: true }
 
 /** The number of objects to load before yielding to the event loop. */
@@ -79,10 +72,11 @@ export async function loadObjects(
   target: LoadTarget,
   input: LoadInput,
   options: LoadOptions = {},
+  cache?: LoadCache,
 ): Promise<readonly KubeObject[]> {
   checkOptionNames('load', options, OPTION_NAMES, remedyFor)
-  const entries = await readEntries(input, options)
-  const loader = new Loader(target, options)
+  const entries = await (cache?.entriesOf(input) ?? readEntries(input, options))
+  const loader = new Loader(target, options, cache)
   const ordered = entries.toSorted((a, b) => rankOf(a.object) - rankOf(b.object))
   // The server removes a terminating CRD or Namespace as soon as it is empty. So load the objects that belong to it
   // first, and set the deletionTimestamp afterwards.
@@ -108,10 +102,12 @@ class Loader {
   readonly failures: LoadFailure[] = []
   readonly #target: LoadTarget
   readonly #options: LoadOptions
+  readonly #cache: LoadCache | undefined
   readonly #warned = new Set<string>()
 
-  constructor(target: LoadTarget, options: LoadOptions) {
+  constructor(target: LoadTarget, options: LoadOptions, cache: LoadCache | undefined) {
     this.#target = target
+    this.#cache = cache
     this.#options = options
   }
 
@@ -130,13 +126,16 @@ class Loader {
       const warn = (problems: readonly string[]): void => this.#report(describeObject(object, file), problems)
       warn(entry.warnings)
       const isSecret = resource.builtIn && resource.kind === 'Secret'
-      const store = (storable: KubeObject): Promise<KubeObject> => storeObject(verbs, resource, storable, warn)
+      const store = (storable: KubeObject): Promise<KubeObject> =>
+        (storable === object && this.#cache?.store(this.#target, entry, resource, object, warn)) ||
+        storeObject(verbs, resource, storable, warn)
       // Strict mode never inserts placeholders, so a redacted Secret that needs one is rejected.
       const stored = await (isSecret && this.#options.strict !== true
         ? this.#storeSecret(object, store, warn)
         : store(object))
       if (object.kind === CRD) await loopback.settle(stored)
-      this.stored.set(entry, copyJSON(stored))
+      // The fixtures discard the result, so it needs no copy.
+      this.stored.set(entry, this.#cache ? stored : copyJSON(stored))
     } catch (error) {
       // Abort the whole load if storage is down. Otherwise each remaining object would wait for its own timeout.
       if (error instanceof KVError && error.code !== 'too-large') throw error

@@ -6,6 +6,7 @@ import { beforeUpdate } from '../../apiserver/endpoints/verbs/before-update.ts'
 import { dedupOwnerReferences } from '../../apiserver/endpoints/verbs/object-meta.ts'
 import { ignoreManagedFieldsTimes, noteUpdate } from '../../apiserver/patch/field-owners.ts'
 import { assign } from '../../apiserver/resources/fields.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { StrategyContext } from '../../apiserver/resources/strategy.ts'
 import { timestamp } from '../../apiserver/resources/system-fields.ts'
 import { addFindings, findingsOf, strategyContext, type RequestScope } from '../../apiserver/request/scope.ts'
@@ -70,7 +71,7 @@ async function withInitialStatus(object: KubeObject, attempt: Attempt): Promise<
 async function complete(object: KubeObject, attempt: Attempt): Promise<KubeObject> {
   const status = copyJSON(object['status'])
   await initialize(object, attempt)
-  if (attempt.hasStatus && !isCRD(attempt.scope)) assign(object, 'status', status)
+  if (attempt.hasStatus && !isCrd(attempt.scope.resource)) assign(object, 'status', status)
   return object
 }
 
@@ -98,7 +99,7 @@ export async function prepareManifest(given: KubeObject, attempt: Attempt): Prom
   if (current !== undefined) object = await replace(object, current, manifest, attempt)
   await validateAdmission(scope, { operation: current ? 'UPDATE' : 'CREATE', object, current, dryRun: false })
 
-  if (hasStatus && !isCRD(scope)) object = await withStatus(object, manifest['status'], attempt)
+  if (hasStatus && !isCrd(scope.resource)) object = await withStatus(object, manifest['status'], attempt)
   Object.assign(object.metadata, generation && { generation }, creationTimestamp && { creationTimestamp })
   return current === undefined ? object : ignoreManagedFieldsTimes(object, current)
 }
@@ -119,7 +120,7 @@ async function initialize(object: KubeObject, { scope, context, reserve }: Attem
 async function validateStored(object: KubeObject, { scope, context }: Attempt): Promise<readonly FieldError[]> {
   const { builtIn, strategy } = scope.resource
   const errors = await validateCreate(scope, object, context)
-  const mayBeCreateOnly = builtIn && !isCRD(scope) && !errors.some(({ field }) => field.startsWith('metadata'))
+  const mayBeCreateOnly = builtIn && !isCrd(scope.resource) && !errors.some(({ field }) => field.startsWith('metadata'))
   if (errors.length === 0 || !mayBeCreateOnly) return errors
   return errorsOf(() => strategy.validateUpdate?.(object, copyJSON(object), context) ?? errors)
 }
@@ -144,7 +145,7 @@ async function replace(
   const error = await tryUpdate(scope, updated, current)
   if (error === undefined) return updated
   // Reject an invalid update of a CRD, because changing its scope or stored versions would make its objects unreachable.
-  if (isCRD(scope)) throw error
+  if (isCrd(scope.resource)) throw error
   if (current.metadata.generation !== undefined) object.metadata.generation = current.metadata.generation + 1
   return object
 }
@@ -188,6 +189,6 @@ function assertValid({ resource, name }: RequestScope, errors: readonly FieldErr
  * Whether the resource is a CRD. Callers ignore a CRD's given status, because CRD generators emit only a placeholder
  * status, and the server writes the real one.
  */
-function isCRD({ resource }: RequestScope): boolean {
+export function isCrd(resource: Resource): boolean {
   return resource.builtIn && resource.kind === 'CustomResourceDefinition'
 }

@@ -11,7 +11,9 @@ import { ADMIN } from '../../lib/auth/users.ts'
 import {
   afterStore,
   addFindings,
+  findingsOf,
   strategyContext,
+  type Findings,
   type RequestScope,
   type VerbHost,
 } from '../../apiserver/request/scope.ts'
@@ -21,12 +23,19 @@ import { restartReplacedPod } from './restart-pod.ts'
 
 const decoder = new TextDecoder()
 
+/** A new object in its stored form. */
+export interface Created {
+  readonly object: KubeObject
+  readonly addedFields: Findings['addedFields']
+}
+
 /** Stores one object, status included, in a single write that replaces any object of the same name. */
 export async function storeObject(
   host: VerbHost,
   resource: Resource,
   given: KubeObject,
   warn: Warn,
+  onCreated?: (created: Created) => void,
 ): Promise<KubeObject> {
   const namespace = resource.namespaced ? given.metadata.namespace! : ''
   const request = loopbackRequest(FIELD_MANAGER, 'POST', collectionPath(resource, namespace), given)
@@ -56,17 +65,23 @@ export async function storeObject(
     signal: request.signal,
   }
   const hasStatus = Object.keys(given['status'] ?? {}).length > 0
-  const stored = await write(scope, object, hasStatus, warn).catch((cause: unknown) => {
+  const { stored, isNew } = await write(scope, object, hasStatus, warn).catch((cause: unknown) => {
     if (!isTooLarge(cause)) throw cause
     // The object is too large, so retry without managedFields, as a create request does.
     addFindings(scope, { withoutManagedFields: true })
     return write(scope, object, hasStatus, warn)
   })
+  if (isNew) onCreated?.({ object: stored, addedFields: findingsOf(scope).addedFields })
   await afterStore(scope, stored)
   return resource.fromStorage(stored)
 }
 
-async function write(scope: RequestScope, object: KubeObject, hasStatus: boolean, warn: Warn): Promise<KubeObject> {
+async function write(
+  scope: RequestScope,
+  object: KubeObject,
+  hasStatus: boolean,
+  warn: Warn,
+): Promise<{ readonly stored: KubeObject; readonly isNew: boolean }> {
   const { host, resource, namespace, name } = scope
   const context = strategyContext(scope)
   const prepare = object.metadata.uid ? prepareDump : prepareManifest
@@ -92,7 +107,7 @@ async function write(scope: RequestScope, object: KubeObject, hasStatus: boolean
     })
     await endReservation(true)
     if (current !== undefined && !hasStatus) await restartReplacedPod(scope, stored.object, current)
-    return stored.object
+    return { stored: stored.object, isNew: current === undefined }
   } finally {
     await endReservation(false)
   }

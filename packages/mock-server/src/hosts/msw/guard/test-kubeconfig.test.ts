@@ -2,11 +2,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { kubeconfigFor } from '../kubeconfig.ts'
+import { kubeconfigFor } from '../../kubeconfig.ts'
 import { hideRealCluster } from './test-kubeconfig.ts'
 
 const ALLOWED = 'https://127.0.0.1:6443'
-const SHIPPED = join(import.meta.dirname, '../test-kubeconfig.yaml')
+const SHIPPED = join(import.meta.dirname, '../../test-kubeconfig.yaml')
 let file: string
 
 beforeEach(() => {

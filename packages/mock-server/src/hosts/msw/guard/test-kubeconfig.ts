@@ -4,10 +4,11 @@ import { createRequire } from 'node:module'
 import { isIPv6 } from 'node:net'
 import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
+import { runInThisContext } from 'node:vm'
 import type * as Client from '@freshread/client/node'
 import { parseYAML } from '@freshread/core/apiserver'
-import { listAt, type Fields } from '../../apiserver/resources/fields.ts'
-import { isAllowedCluster } from '../msw/guard/allowed-clusters.ts'
+import { listAt, type Fields } from '../../../apiserver/resources/fields.ts'
+import { isAllowedCluster } from './allowed-clusters.ts'
 
 /** The names that RFC 2606 reserves for tests and examples. `localhost` is missing, because it can be a real cluster. */
 const RESERVED = /(?:^|\.)(?:test|invalid|example(?:\.(?:com|net|org))?)\.?$/
@@ -15,25 +16,51 @@ const RESERVED = /(?:^|\.)(?:test|invalid|example(?:\.(?:com|net|org))?)\.?$/
 /** The SHA-256 of test-kubeconfig.yaml, with LF line endings. */
 const SHIPPED_HASH = 'ab5fbecad5836e9fb0d1802f179c4b1cfbe75918a14f5da032fec8f1e3dc4f11'
 
+/** The number of calls that are in effect, and the changes to undo when the last one ends. */
+let holders = 0
+const undoSteps: (() => void)[] = []
+
 /**
  * Hides the developer's cluster from the test and from its child processes, which nothing intercepts.
  *
+ * @returns a function that restores the variables, unless another call is still in effect
  * @throws Error if `testKubeconfig` is needed, and an earlier test has changed it
  */
-export function hideRealCluster(testKubeconfig: string): void {
+export function hideRealCluster(testKubeconfig: string): () => void {
   const { env } = process
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = env
   if (host && !isForTests(`https://${isIPv6(host) ? `[${host}]` : host}:${port || 443}`)) {
-    delete env['KUBERNETES_SERVICE_HOST']
-    delete env['KUBERNETES_SERVICE_PORT']
+    setVariable(env, 'KUBERNETES_SERVICE_HOST', undefined)
+    setVariable(env, 'KUBERNETES_SERVICE_PORT', undefined)
   }
-  if (env['KUBECONFIG'] !== testKubeconfig && !hasTestConfiguration()) env['KUBECONFIG'] = testKubeconfig
+  if (env['KUBECONFIG'] !== testKubeconfig && !hasTestConfiguration()) setVariable(env, 'KUBECONFIG', testKubeconfig)
+
+  // Jest gives a test file a copy of the environment, but its child processes inherit the original.
+  const inherited = runInThisContext('process.env') as NodeJS.ProcessEnv
+  for (const name of ['KUBECONFIG', 'KUBERNETES_SERVICE_HOST', 'KUBERNETES_SERVICE_PORT']) {
+    if (inherited[name] !== env[name]) setVariable(inherited, name, name === 'KUBECONFIG' ? testKubeconfig : undefined)
+  }
+
   if (env['KUBECONFIG'] === testKubeconfig && !isUnchanged(testKubeconfig))
     throw new Error(
-      `The kube fixture's kubeconfig ${testKubeconfig} has been changed, probably by a test that wrote to KUBECONFIG ` +
-        'or ran kubectl config. Reinstall @freshread/mock-server, and give that test its own file first: ' +
+      `FreshRead's kubeconfig for tests, ${testKubeconfig}, has been changed, probably by a test that wrote to KUBECONFIG ` +
+        'or ran kubectl config. Reinstall @freshread/mock-server, and give that test its own file first, as with ' +
         "vi.stubEnv('KUBECONFIG', path)",
     )
+  holders++
+  let isHeld = true
+  return () => {
+    if (isHeld && --holders === 0) for (const undo of undoSteps.splice(0).toReversed()) undo()
+    isHeld = false
+  }
+}
+
+function setVariable(env: NodeJS.ProcessEnv, name: string, value: string | undefined): void {
+  const assign = (text: string | undefined): unknown => (text === undefined ? delete env[name] : (env[name] = text))
+  const before = env[name]
+  assign(value)
+  // Keep a value that the test has set in the meantime.
+  undoSteps.push(() => env[name] === value && assign(before))
 }
 
 function isUnchanged(file: string): boolean {
