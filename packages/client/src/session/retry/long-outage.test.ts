@@ -203,6 +203,16 @@ describe("an outage's age", () => {
     expect((await call(OBJECT, endless)).ms).toBe(200_000)
   })
 
+  it("starts again after a probe's 404, even if the released write fails", async () => {
+    const { call, clock, server } = start(BAD_GATEWAY)
+    await call()
+    server.respond = ({ pathname }) => (pathname.endsWith('freshread-probe') ? NO_PROBE : BROKEN)
+    expect(await call(LIST, POST)).toMatchObject({ sent: ['GET freshread-probe', 'POST configmaps'] })
+    await clock.step(1000)
+
+    expect(await call()).toMatchObject({ status: 0, ms: MINUTE })
+  })
+
   it('grows by at most ten seconds in a pause', async () => {
     const { call, clock } = start(BROKEN)
     await call(OBJECT, { freshRead: { waitForServerMs: 45_000 } })
