@@ -38,6 +38,12 @@ const INPUTS: Record<string, LoadInput> = {
   'the same object twice': [configMap('a', {}, { key: '1' }), configMap('a', {}, { key: '2' })],
   'an object that the server has already': { ...object('v1', 'Namespace', 'default'), spec: {} },
   'the time of the first load as data': configMap('a', {}, { since: '1970-01-01T00:00:00Z' }),
+  ...Object.fromEntries(
+    ['1970-01-01T00:00:00.583Z', '1970-01-01T01:00:00+01:00'].map((startTime) => [
+      `the time of the first load as ${startTime}`,
+      { ...pod('a'), status: { phase: 'Succeeded', startTime } },
+    ]),
+  ),
   dumps: ['job', 'owners', 'service'].map(dumpOf),
   'an unknown field': { ...configMap('a'), colour: 'red' },
   'a redacted Secret': object('v1', 'Secret', 'a', { data: { password: '***' } }),
@@ -102,17 +108,29 @@ it('reads a file once, also if each test creates its own URL and options', async
   )
 })
 
-it('admits an object once, and again for other options', async () => {
-  const privileged = pod('a', { containers: [{ name: 'a', image: 'a', securityContext: { privileged: true } }] })
-  const toJSON = vi.fn(() => privileged.spec)
-  const input = { ...privileged, spec: { toJSON } }
+it('admits an object again for other options', async () => {
+  const input = pod('a', { containers: [{ name: 'a', image: 'a', securityContext: { privileged: true } }] })
   await startLoaded(input)
-  toJSON.mockClear()
-
-  await startLoaded(input)
-  expect(toJSON).not.toHaveBeenCalled()
 
   await expect(startLoaded(input, { allowPrivileged: false })).rejects.toThrow('disallowed by cluster policy')
+})
+
+it("stores a CRD's copy without the controller's writes", async () => {
+  const input = crd('Gadget')
+  const versionOf = async () =>
+    Number((await (await startLoaded(input)).dump('customresourcedefinitions'))[0]!.metadata.resourceVersion)
+
+  expect(await versionOf()).toBeGreaterThan(await versionOf())
+})
+
+it('ignores a change that a test makes to the input', async () => {
+  const input = service('changed')
+  await startLoaded(input)
+  Object.assign(input.metadata, { labels: { changed: 'true' } })
+
+  const stored = await (await startLoaded(input)).dump('services')
+
+  expect(stored.find(({ metadata }) => metadata.name === 'changed')!.metadata.labels).toBeUndefined()
 })
 
 it('gives each copy its own uid, and a Job its own selector', async () => {
@@ -143,6 +161,7 @@ it("applies a copied CRD's defaults and rules, whatever an earlier test did to i
 it.each([
   ['an invalid object', [configMap('a'), configMap('Not_valid')], 'is invalid'],
   ['unreadable text', 'kind: [', 'Nothing was loaded'],
+  ['a promise', Promise.resolve('') as object, 'await it'],
   ['a missing file', new URL('missing.yaml', import.meta.url), 'missing.yaml'],
 ])("rejects %s every time, with load's error", async (_, input, text) => {
   const own = await start()

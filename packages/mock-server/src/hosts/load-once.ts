@@ -16,7 +16,7 @@ export interface LoadOption {
    *
    * @example
    * ```ts
-   * test.override({ kubeOptions: { load: new URL('../config/crd/', import.meta.url) } })
+   * test.override({ kubeOptions: { load: new URL('../config/crd/bases/', import.meta.url) } })
    * ```
    */
   readonly load?: LoadInput

@@ -559,7 +559,7 @@ function adviceFor(name: string): string | undefined {
     const spelling = name === 'baseURL' ? ', with a lowercase "rl"' : ''
     return `a server by itself has no address to match. setupKubeServer(), kubeHandlers() and the fixture accept baseUrl${spelling}`
   }
-  if (name === 'load' || name === 'objects')
+  if (/^(loads?|objects|crds)$/i.test(name))
     return 'call load() on the server. Only the kubeOptions of the vitest and Playwright fixtures accept load'
   const nested = Object.entries({ tuning: tuningChecks, cluster: clusterChecks, admissionPlugins: pluginChecks })
   const parent = nested.find(([, fields]) => Object.hasOwn(fields, name))?.[0]

@@ -53,6 +53,12 @@ export function startMainProcess(
     // `args` to the image's entry point.
     const isEntryPoint = !spec.command && process.command === command && !gap
     if (isEntryPoint && !shouldExit) return idle(process)
+    // A ConfigMap's or Secret's files are known, so the real container would lack this one too.
+    const path = gap && 'missingScript' in gap ? gap.missingScript : (process.command[0] ?? '')
+    if (!isEntryPoint && path.includes('/') && process.fs.groupOf(path) !== undefined && !process.fs.exists(path)) {
+      process.stderr.write(`sh: ${path}: not found\n`)
+      return EXIT_NOT_FOUND
+    }
     const assumption = assumesSuccess ? 'it succeeds' : 'it runs until stopped'
     const guess = isEntryPoint
       ? { problem: "the image's entry point is not simulated", assumption, remedy: imageRemedy(spec, '() => 0') }

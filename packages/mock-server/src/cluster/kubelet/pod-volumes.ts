@@ -17,6 +17,7 @@ interface ProjectedFile {
   readonly path: string
   readonly data: Uint8Array
   readonly mode?: number | undefined
+  readonly user?: number | undefined
 }
 
 /** The kubelet refreshes a token after this fraction of its lifetime. */
@@ -113,10 +114,11 @@ export class PodVolumes {
     const volume = existing ?? new Volume()
     const files = projectionsOf(spec)?.flatMap((projection) => this.#project(spec.name, projection))
     if (!files) return volume
-    const { defaultMode = 0o644 } = spec.configMap ?? spec.secret ?? spec.downwardAPI ?? spec.projected ?? {}
+    const { defaultMode = 0o644, defaultUser = 0 } =
+      spec.configMap ?? spec.secret ?? spec.downwardAPI ?? spec.projected ?? {}
     volume.delete('')
-    for (const { path, data, mode = defaultMode } of files)
-      volume.set(normalizePath(path), { type: 'file', mode, data })
+    for (const { path, data, mode = defaultMode, user = defaultUser } of files)
+      volume.set(normalizePath(path), { type: 'file', mode, data, ownerId: user })
     return volume
   }
 
@@ -197,9 +199,9 @@ function selectKeys(
   onMissing: (key: string) => void,
 ): ProjectedFile[] {
   if (!items?.length) return [...values].map(([path, data]) => ({ path, data }))
-  return items.flatMap(({ key, path, mode }) => {
+  return items.flatMap(({ key, path, mode, user }) => {
     const data = values.get(key)
     if (!data && !optional) onMissing(key)
-    return data ? [{ path, data, mode }] : []
+    return data ? [{ path, data, mode, user }] : []
   })
 }

@@ -43,7 +43,8 @@ export async function readFiles(location: URL): Promise<ManifestFile[]> {
 function nodeModules({ protocol, href }: URL): NodeModules {
   if (protocol !== 'file:') {
     // Vite rewrites `new URL(path, import.meta.url)` to an http: URL in browsers and jsdom.
-    const remedy = "pass the contents instead (with Vite: import text from './file.yaml?raw')"
+    const remedy =
+      "in jsdom, pass pathToFileURL(path); in a browser, pass the contents (with Vite: import text from './file.yaml?raw')"
     throw new TypeError(`only file: URLs can be read, got ${href}; ${remedy}`)
   }
   if (globalThis.process?.getBuiltinModule === undefined) {

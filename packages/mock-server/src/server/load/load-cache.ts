@@ -4,7 +4,7 @@
 // and warnings show no difference. Only the work before each write is replaced by a copy of its result. An object whose
 // admission has side effects is simply admitted again.
 import type { KubeObject } from '@freshread/core'
-import { copyJSON, stringifyJSON } from '@freshread/core/apiserver'
+import { copyJSON, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { VerbHost } from '../../apiserver/request/scope.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { keyOf } from '../../apiserver/resources/storage-key.ts'
@@ -15,6 +15,8 @@ import type { LoopbackClient } from '../loopback-client.ts'
 import { type Warn, isCrd } from './prepare-object.ts'
 import { type Entry, type LoadInput, readEntries } from './source.ts'
 import { type Created, storeObject } from './store-object.ts'
+
+const TIME = /\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)/g
 
 /** The parts of a server that loading needs. */
 export interface LoadTarget {
@@ -35,8 +37,11 @@ export class LoadCache {
   readonly #admitted = new Map<Entry, Admitted>()
 
   async entriesOf(input: LoadInput): Promise<readonly Entry[]> {
-    const warnings: string[] = []
-    this.#read ??= { entries: await readEntries(input, { onWarning: (text) => warnings.push(text) }), warnings }
+    if (this.#read === undefined) {
+      const warnings: string[] = []
+      const entries = await readEntries(input, { onWarning: (text) => warnings.push(text) })
+      this.#read ??= { entries: entries.map(detached), warnings }
+    }
     for (const warning of this.#read.warnings) printWarning(warning)
     return this.#read.entries
   }
@@ -90,11 +95,17 @@ export class LoadCache {
       object = (await verbs.lookup(resource.group, resource.resource, '', object.metadata.name!)) ?? object
     }
     const times = secondsBetween(startedAt, clock.now())
-    const text = stringifyJSON(given)
     // A time in the input could not be distinguished from the server's.
-    if (!times.some((time) => text.includes(time))) this.#admitted.set(entry, { ...created, object, warnings, times })
+    const givenTimes = (stringifyJSON(given).match(TIME) ?? []).map(Date.parse).filter(Number.isFinite)
+    if (!givenTimes.some((ms) => times.includes(formatTime(ms))))
+      this.#admitted.set(entry, { ...created, object, warnings, times })
     return stored
   }
+}
+
+/** Copies an object that the caller has supplied, because a test may change it. */
+function detached(entry: Entry): Entry {
+  return entry.file === undefined ? { ...entry, object: parseJSON(stringifyJSON(entry.object)) as KubeObject } : entry
 }
 
 function secondsBetween(fromMs: number, untilMs: number): string[] {

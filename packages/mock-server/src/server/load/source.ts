@@ -140,6 +140,7 @@ function problemOf(value: unknown, mayQuote: boolean): string | undefined {
     const remedy = typeof value === 'string' ? '; to load a file, pass new URL(path, import.meta.url)' : ''
     return `expected YAML, objects or files, got ${String(value).slice(0, 100)}${remedy}`
   }
+  if (typeof (value as Partial<PromiseLike<unknown>>).then === 'function') return 'got a promise; await it first'
   const { apiVersion, kind } = value as TypedObject
   if (typeof apiVersion !== 'string' || typeof kind !== 'string') {
     return `an object needs apiVersion and kind${mayQuote ? `: ${stringifyJSON(value).slice(0, 100)}` : ''}`

@@ -10,8 +10,8 @@ export interface Mount {
   readonly subPath: string
   readonly readOnly: boolean
   /**
-   * The group that owns the files of a ConfigMap, Secret, downward API or projected volume. The owning user is always
-   * root. For other mounts this is `undefined`, because file ownership is not simulated there.
+   * The group that owns the files of a ConfigMap, Secret, downward API or projected volume. For other mounts this is
+   * `undefined`, because file ownership is not simulated there.
    */
   readonly groupId?: number | undefined
   /**

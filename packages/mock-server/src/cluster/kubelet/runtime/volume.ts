@@ -10,6 +10,8 @@ export type FileEntry =
        * checks, such as for execute permission.
        */
       readonly isModeUnknown?: boolean
+      /** The user that owns a file of a ConfigMap, Secret, downward API or projected volume. */
+      readonly ownerId?: number
     }
   | { readonly type: 'directory'; readonly mode: number }
   | { readonly type: 'symlink'; readonly mode: number; readonly target: string }

@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { devNull, tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { kubeconfigFor } from '../../kubeconfig.ts'
-import { hideRealCluster } from './test-kubeconfig.ts'
+import { hideRealCluster, orEmpty } from './test-kubeconfig.ts'
 
 const ALLOWED = 'https://127.0.0.1:6443'
 const SHIPPED = join(import.meta.dirname, '../../test-kubeconfig.yaml')
@@ -76,6 +76,12 @@ it('replaces a list of files if a later one has a cluster, or if the list is emp
     hideRealCluster(SHIPPED)
     expect(process.env['KUBECONFIG']).toBe(SHIPPED)
   }
+})
+
+it("hides a kubeconfig behind an empty one in a bundle, which lacks the package's file", () => {
+  writeFileSync(file, configFor('https://127.0.0.1:7443'))
+  hideRealCluster(orEmpty(`${file}.missing`))
+  expect(process.env['KUBECONFIG']).toBe(devNull)
 })
 
 it('keeps any kubeconfig if every server is allowed', () => {

@@ -1,14 +1,16 @@
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { isIPv6 } from 'node:net'
-import { homedir } from 'node:os'
+import { devNull, homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { runInThisContext } from 'node:vm'
 import type * as Client from '@freshread/client/node'
 import { parseYAML } from '@freshread/core/apiserver'
 import { listAt, type Fields } from '../../../apiserver/resources/fields.ts'
 import { isAllowedCluster } from './allowed-clusters.ts'
+
+// A test may mock this module.
+const { existsSync, readFileSync } = process.getBuiltinModule('node:fs')
 
 /** The names that RFC 2606 reserves for tests and examples. `localhost` is missing, because it can be a real cluster. */
 const RESERVED = /(?:^|\.)(?:test|invalid|example(?:\.(?:com|net|org))?)\.?$/
@@ -41,7 +43,7 @@ export function hideRealCluster(testKubeconfig: string): () => void {
     if (inherited[name] !== env[name]) setVariable(inherited, name, name === 'KUBECONFIG' ? testKubeconfig : undefined)
   }
 
-  if (env['KUBECONFIG'] === testKubeconfig && !isUnchanged(testKubeconfig))
+  if (env['KUBECONFIG'] === testKubeconfig && testKubeconfig !== devNull && !isUnchanged(testKubeconfig))
     throw new Error(
       `FreshRead's kubeconfig for tests, ${testKubeconfig}, has been changed, probably by a test that wrote to KUBECONFIG ` +
         'or ran kubectl config. Reinstall @freshread/mock-server, and give that test its own file first, as with ' +
@@ -53,6 +55,11 @@ export function hideRealCluster(testKubeconfig: string): () => void {
     if (isHeld && --holders === 0) for (const undo of undoSteps.splice(0).toReversed()) undo()
     isHeld = false
   }
+}
+
+/** A bundle lacks the package's kubeconfig. An empty one hides the cluster too. */
+export function orEmpty(kubeconfig: string): string {
+  return existsSync(kubeconfig) ? kubeconfig : devNull
 }
 
 function setVariable(env: NodeJS.ProcessEnv, name: string, value: string | undefined): void {
