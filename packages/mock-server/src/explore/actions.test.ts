@@ -5,7 +5,7 @@ import { explore } from './explore.ts'
 const CONFIG_MAPS = 'http://kube.test/api/v1/namespaces/default/configmaps'
 
 test("a crash releases the keys of the program's actions", async () => {
-  const { schedules } = await explore({
+  const { unmet } = await explore({
     run: ({ fetch }) =>
       runAction({ key: 'a', timeoutMs: 1000 }, async () => {
         const init = { method: 'POST', headers: { 'content-type': 'application/json' } }
@@ -17,6 +17,6 @@ test("a crash releases the keys of the program's actions", async () => {
     schedules: { faults: ['crash'] },
   })
 
-  expect(schedules).toBeGreaterThan(1)
+  expect(unmet).toEqual([])
   expect(await runAction({ key: 'a', timeoutMs: 1000 }, () => 'free')).toBe('free')
 })
