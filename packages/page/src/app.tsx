@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { CacheBadges } from './caches/cache-badges.tsx'
 import { FaultBadges } from './faults/fault-badges.tsx'
 import { LazyPanel } from './lazy-panel.tsx'
-import { usePage } from './page.ts'
+import { usePage, type Page } from './page.ts'
 import { PANELS, type Panel } from './panels.ts'
 import { Reads } from './timeline/reads.tsx'
 
@@ -35,13 +35,20 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
   const caches = live.caches.value
   const total = (column: 'pending' | 'waiting'): number => caches.reduce((sum, cache) => sum + cache[column], 0)
   const isFrozen = caches.some((cache) => cache.frozen)
+  const { token } = page.cluster
+  const obstacle = obstacleOf(page)
   return (
     <header class="head">
       <h1>FreshRead</h1>
       <p class="facts" role="status">
-        {live.isConnected.value ? <CacheBadges /> : <span class="state is-lost">no connection to the server</span>}
-        {live.isConnected.value && <FaultBadges />}
+        {obstacle === undefined ? <CacheBadges /> : <span class="state is-lost">{obstacle}</span>}
+        {obstacle === undefined && <FaultBadges />}
       </p>
+      {token?.isSignedOut.value && (
+        <button type="button" class="primary" onClick={() => token.ask()}>
+          Sign in
+        </button>
+      )}
       {isFrozen && offersThaw && (
         <button type="button" onClick={() => page.control('thaw')}>
           Thaw all
@@ -77,6 +84,12 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
       )}
     </header>
   )
+}
+
+/** Why the page cannot follow the server. */
+function obstacleOf({ cluster, live }: Page): string | undefined {
+  if (cluster.token?.isSignedOut.value) return 'Signed out'
+  return live.isConnected.value ? undefined : 'no connection to the server'
 }
 
 interface FactProps {

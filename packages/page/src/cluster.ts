@@ -1,5 +1,6 @@
 import { isErrorNamed } from '@freshread/core/apiserver'
 import type { ServerEvent } from '@freshread/mock-server'
+import type { AdminToken } from './admin-token.ts'
 import type { DashboardInfo, Difference } from './dashboard-routes.ts'
 
 /** Sends the dashboard's requests, either over the network or to a server running in the page. */
@@ -12,25 +13,33 @@ export type OpenSocket = <T>(path: string, signal: AbortSignal) => Promise<Reada
 export class Cluster {
   /** Sends an ordinary API request, which is journaled and subject to faults. */
   readonly fetch: Fetch
+  /** Undefined for a server in the page. */
+  readonly token: AdminToken | undefined
   readonly #openSocket: OpenSocket | undefined
-  #isAnonymous = false
+  #info: DashboardInfo | undefined
 
-  constructor(fetch: Fetch, openSocket?: OpenSocket) {
+  constructor(fetch: Fetch, openSocket?: OpenSocket, token?: AdminToken) {
+    this.token = token
     this.#openSocket = openSocket
-    this.fetch = (path, init) => fetch(this.#isAnonymous ? asAdmin(path) : path, init)
+    this.fetch = (path, init) => fetch(this.#info?.isAnonymous ? asAdmin(path) : path, init)
+  }
+
+  /** The server's configuration at the last connection. */
+  get info(): DashboardInfo | undefined {
+    return this.#info
   }
 
   /** Fetches the server's configuration. If the browser is anonymous, later API requests are sent as the admin. */
   async connect(): Promise<DashboardInfo> {
-    const info = await this.ask<DashboardInfo>('dashboard/info')
-    this.#isAnonymous = info.isAnonymous
-    return info
+    this.#info = await this.ask<DashboardInfo>('dashboard/info')
+    this.token?.confirm()
+    return this.#info
   }
 
-  /** Runs a control operation. Rejects with the server's error message if it fails. */
-  async control(operation: string, args: Readonly<Record<string, unknown>> = {}): Promise<void> {
-    const headers = { 'content-type': 'application/json' }
-    await ensureOk(this.fetch(`/_freshread/${operation}`, { method: 'POST', headers, body: JSON.stringify(args) }))
+  /** Runs a control operation, and returns its result. Rejects with the server's error message if it fails. */
+  async control<T>(operation: string, args: Readonly<Record<string, unknown>> = {}): Promise<T> {
+    const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(args) }
+    return (await (await ensureOk(this.fetch(`/_freshread/${operation}`, init))).json()) as T
   }
 
   /** Fetches JSON from a control route. */

@@ -1,5 +1,5 @@
 import { delay, systemClock } from '@freshread/core'
-import type { ControlState, ReportedEntry, ServedResource } from '@freshread/mock-server'
+import type { ControlState, ReportedEntry, ServedResource, ServerEvent } from '@freshread/mock-server'
 import { batch, signal, type Signal } from '@preact/signals'
 import { cacheRowsOf, type CacheRow } from './caches/cache-rows.ts'
 import type { Cluster } from './cluster.ts'
@@ -25,6 +25,8 @@ export class Live {
   readonly track: Signal<Track> = signal(new Track())
   /** How far the server's clock is ahead of the browser's, in milliseconds. */
   #ahead = 0
+  /** The events that have arrived since the signals were last updated. */
+  readonly #received: ServerEvent[] = []
 
   /** The server's time. */
   now(): number {
@@ -36,26 +38,32 @@ export class Live {
     while (!aborted.aborted) {
       try {
         this.info.value = await cluster.connect()
-        let isFirst = true
         for await (const event of cluster.events(aborted)) {
-          batch(() => {
-            if (isFirst) this.#begin()
-            isFirst = false
-            this.#ahead = event.time - Date.now()
-            this.track.value.add(event)
-            this.state.value = event.state
-            if (event.resources) this.resources.value = event.resources
-            this.caches.value = cacheRowsOf(this.track.value.caches, this.resources.value, event.state)
-            this.journal.value = merged(this.journal.value, event)
-            this.dropped.value = event.dropped
-          })
+          this.#ahead = event.time - Date.now()
+          // Over HTTP, a page that has fallen behind receives many events at once. Drawing each of them would keep it behind.
+          if (this.#received.push(event) === 1) setTimeout(() => this.#update())
         }
       } catch (error) {
         this.failure.value = (error as Error).message
       }
+      this.#update()
       this.isConnected.value = false
       await delay(systemClock, RETRY_MS)
     }
+  }
+
+  #update(): void {
+    batch(() => {
+      for (const event of this.#received.splice(0)) {
+        if (!this.isConnected.value) this.#begin()
+        this.track.value.add(event)
+        this.state.value = event.state
+        if (event.resources) this.resources.value = event.resources
+        this.caches.value = cacheRowsOf(this.track.value.caches, this.resources.value, event.state)
+        this.journal.value = merged(this.journal.value, event)
+        this.dropped.value = event.dropped
+      }
+    })
   }
 
   /** Resets the state on each connection, because the server resends its journal and may be a different process. */

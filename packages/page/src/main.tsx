@@ -3,6 +3,7 @@ import { render } from 'preact'
 import { App } from './app.tsx'
 import { connectOverNetwork } from './network.ts'
 import { Page, PageProvider } from './page.ts'
+import { keepFocus } from './ui/keep-focus.ts'
 import { ignoreRepeatedClicks } from './ui/repeated-clicks.ts'
 import './styles.css'
 
@@ -13,6 +14,7 @@ const cluster = isSite ? await (await import('./server-in-page.ts')).startCluste
 // The playground starts without workloads, and its sample requests show in the timeline.
 if (isSite && location.hash === '') history.replaceState(null, '', '#caches')
 ignoreRepeatedClicks()
+keepFocus()
 const page = new Page(cluster)
 render(
   <PageProvider value={page}>

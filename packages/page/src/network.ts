@@ -1,3 +1,4 @@
+import { AdminToken } from './admin-token.ts'
 import { Cluster, type Fetch } from './cluster.ts'
 import { pathPrefix } from './path-prefix.ts'
 import { openSocket } from './socket-messages.ts'
@@ -5,15 +6,14 @@ import { Watchdog } from './watchdog.ts'
 
 /**
  * Connects to the server that serves this page. It asks for an admin token when the server requires one, and sends the
- * token from then on. The token is kept in memory only.
+ * token from then on.
  */
 export function connectOverNetwork(): Cluster {
-  /** `null` after the user has canceled the prompt. */
-  let token: string | null = ''
+  const token = new AdminToken()
   const watchdog = new Watchdog((signal) => fetch(`${pathPrefix}/_freshread/`, { method: 'HEAD', signal }))
   const fetchWithToken: Fetch = async (path, init) => {
     for (;;) {
-      const sent = token
+      const sent = token.value
       const headers = new Headers(init?.headers)
       if (sent) headers.set('authorization', `Bearer ${sent}`)
       const response = await fetch(pathPrefix + path, { ...init, headers, signal: watchdog.guard(init?.signal) })
@@ -22,17 +22,13 @@ export function connectOverNetwork(): Cluster {
       const isControl = /^\/_freshread\/(?!dashboard\/admin\/)/.test(path)
       // Without a token, a 403 is about the origin or address, which no token can fix.
       const isRejected = response.status === 401 || (response.status === 403 && sent !== '')
-      if (!isRejected || !isControl || token === null) return response
-      if (token === sent) token = askForToken(sent === '' ? '' : 'That is not an admin token. ')
+      if (!isRejected || !isControl || token.isSignedOut.peek()) return response
+      if (token.value === sent) token.replace()
     }
   }
-  return new Cluster(fetchWithToken, (path, signal) =>
-    openSocket(new URL(pathPrefix + path, location.href), token ?? '', watchdog.guard(signal)),
+  return new Cluster(
+    fetchWithToken,
+    (path, signal) => openSocket(new URL(pathPrefix + path, location.href), token.value, watchdog.guard(signal)),
+    token,
   )
-}
-
-function askForToken(problem: string): string | null {
-  const token = prompt(`${problem}Enter an admin token, such as the one in the server's kubeconfig:`)?.trim() ?? null
-  // Headers throws on most other characters, which would fail every later request.
-  return token === null || /^[ -~]*$/.test(token) ? token : askForToken('A token has only ASCII characters. ')
 }

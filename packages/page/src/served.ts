@@ -1,4 +1,5 @@
 import type { JournalEntry, ReportedEntry } from '@freshread/mock-server'
+import { isEvents } from './objects/resources.ts'
 import { duration } from './ui/format.ts'
 
 /** How a read was served. */
@@ -68,8 +69,9 @@ export function servedOf(entry: ReportedEntry): Served {
   if (fallback === 'true') return 'fallback'
   if (stale === true) return 'stale'
   if (waitLabel(entry) !== undefined) return 'waited'
-  // The journal records no source for a watch, which starts from the cache.
-  return source ?? (verb === 'watch' ? 'cache' : 'direct')
+  if (verb !== 'watch') return source ?? 'direct'
+  // The journal records no source for a watch. Only Events have no cache.
+  return isEvents({ name: resourceOf(entry) }) ? 'storage' : 'cache'
 }
 
 /** The short label of an outcome, as the journal and the legend show it. */

@@ -29,7 +29,12 @@ export function openSocket<T>(url: URL, token: string, signal: AbortSignal): Pro
           controller.error(signal.reason)
           reject(signal.reason as Error)
         }
-        socket.addEventListener('message', ({ data }) => controller.enqueue(JSON.parse(data as string) as T), options)
+        const onMessage = ({ data }: MessageEvent<string>): void => {
+          // The server then sends its newest state, instead of queuing messages while the page is busy.
+          socket.send('ack')
+          controller.enqueue(JSON.parse(data) as T)
+        }
+        socket.addEventListener('message', onMessage, options)
         socket.addEventListener('close', onClose, options)
         signal.addEventListener('abort', onAbort, options)
       },

@@ -1,4 +1,5 @@
 // The dashboard's connection to its server, in Chromium: many tabs, outages, and the traces that it leaves.
+import { setTimeout } from 'node:timers/promises'
 import { KubeClient } from '@freshread/client'
 import { describe, expect, it } from 'vitest'
 import { type Dashboard, openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
@@ -7,6 +8,9 @@ import { spawnServer } from './server-process.ts'
 import { post, SECRETS } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
+
+/** The server refuses to upgrade this path, as a proxy without WebSocket support would refuse any. */
+const WITHOUT_WEBSOCKETS = `WebSocket = class extends WebSocket { constructor(url) { super(new URL('/version', url)) } }`
 
 /** Opens the table of Secrets. */
 async function openSecrets(url: string): Promise<Dashboard> {
@@ -33,10 +37,7 @@ describe.skipIf(!hasBrowser)('the connection', () => {
   it('streams over HTTP if a WebSocket cannot connect', async () => {
     const { url, server } = await startServer()
     const { page, row } = await openSecrets(url)
-    // The server refuses to upgrade this path, as a proxy without WebSocket support would refuse any.
-    await page.addInitScript(
-      `WebSocket = class extends WebSocket { constructor(url) { super(new URL('/version', url)) } }`,
-    )
+    await page.addInitScript(WITHOUT_WEBSOCKETS)
     await page.reload()
     await page.getByLabel('Resource').selectOption('secrets')
     await page.getByText('caches fresh').waitFor()
@@ -199,5 +200,40 @@ describe.skipIf(!hasBrowser)('the connection', () => {
     await selected('Caches')
     await page.goForward()
     await selected('Lab')
+  })
+})
+
+describe.skipIf(!hasBrowser)('a page that has fallen behind', () => {
+  it.each([
+    ['a WebSocket', 3],
+    ['HTTP', 10],
+  ])('skips to the newest state over %s', async (transport, mostStates) => {
+    const { url, server } = await startServer()
+    const { page } = await openDashboard(url)
+    let messages = 0
+    page.on('websocket', (socket) =>
+      socket.on('framereceived', ({ payload }) => payload.includes('secrets"') && messages++),
+    )
+    if (transport === 'HTTP') await page.addInitScript(WITHOUT_WEBSOCKETS)
+    await page.reload()
+    await page.getByText('caches fresh').waitFor()
+    await page.evaluate(`window.shown = new Set()
+      const version = document.querySelector('header dd')
+      new MutationObserver(() => shown.add(version.textContent)).observe(version, { characterData: true, subtree: true })`)
+    // An open dialog stops the page, whatever the machine's speed.
+    const opened = page.waitForEvent('dialog')
+    const blocked = page.evaluate('alert()')
+    const dialog = await opened
+    for (let index = 0; index < 20; index++) {
+      await post(server, SECRETS, { metadata: { name: `secret-${index}` } })
+      await setTimeout(120)
+    }
+    await dialog.accept()
+    await blocked
+    const newest = (await server.control.state()).revision.toLocaleString('en')
+    await page.locator('header dd').getByText(newest, { exact: true }).waitFor()
+
+    expect(await page.evaluate('shown.size')).toBeLessThanOrEqual(mostStates)
+    expect(messages).toBeLessThan(10)
   })
 })

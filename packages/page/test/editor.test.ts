@@ -413,7 +413,7 @@ describe.skipIf(!hasBrowser)('Delete', () => {
     server.journal.clear()
     const questions = answerQuestions(page, false)
     await button('Delete').click()
-    expect(questions).toEqual(['Delete Namespace team? Every object in it is deleted too.'])
+    expect(questions).toEqual([expect.stringMatching(/^Delete Namespace team\? No namespace controller runs/)])
     answerQuestions(page, true)
     await button('Delete').click()
     await page.getByRole('article').getByText('Terminating.').waitFor()

@@ -220,3 +220,51 @@ describe.skipIf(!hasBrowser)('what the forms offer', () => {
     expect((await server.control.state()).caches).not.toHaveProperty(['widgets.example.com'])
   })
 })
+
+describe.skipIf(!hasBrowser)('what a form reports', () => {
+  it.each([
+    ['Fail requests', {}],
+    ['Add latency', { By: '600000' }],
+    ['Throttle requests', { Seats: '0' }],
+  ])('spares the pods of metrics.k8s.io if %s names the core ones', async (name, fields) => {
+    const { url, server } = await startServer({ cluster: true })
+    const { page } = await openDashboard(url, { hash: 'faults' })
+    const form = page.getByRole('form', { name })
+    await form.getByLabel('Resource').selectOption('pods')
+    for (const [label, value] of Object.entries(fields)) await form.getByLabel(label).fill(value)
+    await form.getByRole('button').click()
+    await page.getByText('with resource "pods", the core group').waitFor()
+
+    expect((await server.fetch('/apis/metrics.k8s.io/v1beta1/pods')).status).toBe(200)
+    if (name !== 'Add latency') expect((await server.fetch('/api/v1/pods')).ok).toBe(false)
+  })
+
+  it.each([
+    ['pods', '', 'No open watch matched.'],
+    ['configmaps', 'clean', '1 watch dropped.'],
+    ['', '', '3 watches dropped.'],
+    ['secrets', 'expired', '2 watches dropped. A new watch from an earlier version gets 410.'],
+  ])('counts the watches of %j that it drops like %j', async (resource, ending, line) => {
+    const { url, server } = await startServer()
+    const { page } = await openDashboard(url, { hash: 'faults' })
+    for (const path of [SECRETS, SECRETS, '/api/v1/configmaps']) await server.fetch(`${path}?watch=true`)
+    const form = page.getByRole('form', { name: 'Drop watches' })
+    await form.getByLabel('Resource').selectOption(resource || { label: 'any' })
+    await form.getByLabel('Like').selectOption(ending || { label: 'a lost connection' })
+    await form.getByRole('button').click()
+
+    await expect.poll(() => page.locator('.said').getByRole('status').textContent(), POLL).toBe(line)
+  })
+
+  it('outlives a look at the journal', async () => {
+    const { url, server } = await startServer()
+    const { page, button, openTab } = await openDashboard(url, { hash: 'faults' })
+    await button('Fail').click()
+    await page.getByText('will return 500').waitFor()
+    await openTab('Journal')
+    await server.fetch(SECRETS)
+    await openTab('Faults')
+
+    await expect.poll(() => page.locator('.said').getByRole('status').textContent(), POLL).toContain('used up')
+  })
+})

@@ -1,9 +1,9 @@
 // Filters, Events, logs and the first workload, in Chromium.
 import { describe, expect, it } from 'vitest'
-import { openDashboard, POLL, setUpBrowser } from './dashboard.ts'
-import { workload } from './demo-workloads.ts'
+import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { demoWorkloads, workload } from './demo-workloads.ts'
 import { configMap, openObjects, openWorkloads } from './editing.ts'
-import { startWithConfigMaps } from './servers.ts'
+import { SECRETS, startWithConfigMaps } from './servers.ts'
 
 const hasBrowser = await setUpBrowser()
 
@@ -46,6 +46,8 @@ describe.skipIf(!hasBrowser)('a filter', () => {
       'tier = A': ['one'],
       'app,app!=web': ['two'],
       'thr app=web': ['three'],
+      'app in (web, web-2) tw': ['two'],
+      'e app notin (web-2), tier = A': ['one'],
       'app in (': [],
     })) {
       await page.getByLabel('Filter objects').fill(selector)
@@ -130,5 +132,100 @@ describe.skipIf(!hasBrowser)('the first workload', () => {
     await row('example').getByText('healthy').waitFor()
     expect(await row('example').getAttribute('aria-selected')).toBe('true')
     expect(await page.getByText('An unregistered image runs as healthy').isVisible()).toBe(true)
+  })
+})
+
+describe.skipIf(!hasBrowser)('what a filter finds', () => {
+  it("includes the labels of a CronJob's pods", async () => {
+    const { page } = await openWorkloads(demoWorkloads('backup', 'checkout'))
+    await page.getByLabel('Filter workloads').fill('app=backup')
+
+    await expect.poll(() => page.locator('[data-column=Name] b').allTextContents(), POLL).toEqual(['backup'])
+  })
+
+  it('includes the Deployment of the template in Objects', async () => {
+    const { page, button, row } = await openObjects([], 'deployments.apps')
+    await page.getByLabel('Filter objects').fill('app=example')
+    await button('New').click()
+    await button('Create').click()
+    await row('example').waitFor()
+
+    expect(await page.getByLabel('Filter objects').inputValue()).toBe('app=example')
+  })
+
+  it.each(['objects', 'workloads'])('never omits an object just created in %s', async (tab) => {
+    const { page, button, row, openTab } = await (tab === 'objects' ? openObjects([], 'secrets') : openWorkloads([]))
+    const filter = page.getByLabel(`Filter ${tab}`)
+    await filter.fill('old')
+    await button('New').click()
+    await button('Create').click()
+    await row('example').waitFor()
+
+    await filter.fill('typed later')
+    await openTab('Faults')
+    await openTab(tab)
+    await page.getByText(/^0 of [1-9]/).waitFor()
+    expect(await filter.inputValue()).toBe('typed later')
+  })
+
+  it('never omits a request opened from the timeline', async () => {
+    const { url, server } = await startServer()
+    await server.fetch(SECRETS)
+    const { page, row } = await openDashboard(url, { hash: 'journal' })
+    for (const filter of ['old', 'again']) {
+      await page.getByLabel('Filter requests').fill(filter)
+      await page.getByText('0 of 1 requests').waitFor()
+      await page.getByRole('slider').press('End')
+      await page.getByRole('slider').press('Enter')
+
+      expect(await row('list').getAttribute('aria-selected')).toBe('true')
+    }
+  })
+
+  it('takes a number such as 500 as a status in the journal', async () => {
+    const { url, server } = await startServer()
+    server.control.failNext({ status: 500 })
+    for (const query of ['failed', 'limit=500', 'limit=4100', 'watch=true']) await server.fetch(`${SECRETS}?${query}`)
+    server.control.dropWatches({ expired: true })
+    const { page } = await openDashboard(url, { hash: 'journal' })
+    const queries = async () =>
+      (await page.locator('.grid .url').allTextContents()).map((each) => /\?(\S+)/.exec(each)![1])
+    for (const [filter, expected] of [
+      ['500', ['failed']],
+      ['limit=500', ['limit=500']],
+      ['secrets 500', ['failed']],
+      ['410', ['watch=true']],
+      ['4100', ['limit=4100']],
+    ] as const) {
+      await page.getByLabel('Filter requests').fill(filter)
+
+      await expect.poll(queries, POLL).toEqual(expected)
+    }
+  })
+})
+
+describe.skipIf(!hasBrowser)('a growing log', () => {
+  it('stands still while the user has scrolled up', async () => {
+    const { page, server, button, openObject } = await openWorkloads([])
+    let write = (_from: number): void => {}
+    await server.cluster.registerImage('chatty:1.8', ({ stdout, untilStopped }) => {
+      write = (from) => void stdout.write(Array.from({ length: 1100 }, (_, index) => `line ${from + index}\n`).join(''))
+      write(0)
+      return untilStopped()
+    })
+    await server.load(workload('Deployment', 'chatty'))
+    await openObject('chatty')
+    await button('Logs').click()
+    const log = page.getByRole('log')
+    await log.getByText('line 1099').waitFor()
+    const before = await log.textContent()
+    await log.evaluate((each) => each.scrollTo(0, -2000))
+    await page.getByText('Paused.').waitFor()
+    write(2000)
+    await page.waitForTimeout(2500)
+    expect(await log.textContent()).toBe(before)
+
+    await log.evaluate((each) => each.scrollTo(0, 0))
+    await log.getByText('line 3099').waitFor()
   })
 })

@@ -312,3 +312,16 @@ describe.skipIf(!hasBrowser)('what the server got and did', () => {
     }
   })
 })
+
+describe.skipIf(!hasBrowser)('the source of a watch', () => {
+  it('is storage for Events, which have no cache', async () => {
+    const { url, server } = await startServer()
+    for (const path of ['/api/v1/events', '/apis/events.k8s.io/v1/events', SECRETS])
+      await server.fetch(`${path}?watch=true&resourceVersion=0`)
+    const { page } = await openDashboard(url, { hash: 'journal' })
+
+    await expect
+      .poll(() => page.locator('.grid .served').allTextContents(), POLL)
+      .toEqual(['storage', 'storage', 'cache'])
+  })
+})

@@ -438,3 +438,35 @@ describe.skipIf(!hasBrowser)('what the lab says', () => {
     expect(await warning.count()).toBe(0)
   })
 })
+
+describe.skipIf(!hasBrowser)('the order of steps on a busy machine', () => {
+  const BUSY = 'for (const end = Date.now() + 1500; Date.now() < end; );'
+  const SLEEP = 'await new Promise((resolve) => setTimeout(resolve, 1500));'
+  const stepsOf = (page: Page, side: string): Promise<string[]> =>
+    page.getByRole('region', { name: side }).locator('li > :last-child').allTextContents()
+
+  it.each([BUSY, SLEEP])('has the thaw after the scheduled freeze, if the code starts with %s', async (start) => {
+    const lab = await openLab(labLink('controller/fetch', { code: start + SCENARIOS['controller']!.code.fetch }))
+    await run(lab)
+
+    const steps = (await stepsOf(lab.page, SESSION)).filter((step) => /^(schedule|control)/.test(step))
+    expect(steps).toEqual([expect.stringContaining('2 stale'), 'control: 1 thaw'])
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['schedule: 2 stale', 'created a pod', 'created a pod'])
+  })
+
+  it('has the thaw after the first requests', async () => {
+    const lab = await openLab(
+      labLink('write-then-list/fetch', { code: BUSY + SCENARIOS['write-then-list']!.code.fetch }),
+    )
+    await run(lab)
+
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['found []'])
+  })
+
+  it('does not hold a thaw that the code waits for', async () => {
+    const lab = await openLab(labLink('controller/fetch', { code: "await until(1); console.log('done')" }))
+    await run(lab)
+
+    expect(await stepsOf(lab.page, PLAIN)).toEqual(['control: 1 thaw', 'done'])
+  })
+})

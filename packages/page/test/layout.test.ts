@@ -81,3 +81,15 @@ describe.skipIf(!hasBrowser).each([1280, 390])('at a width of %i px', (width) =>
     await expect.poll(() => page.getByRole('grid').evaluate(distanceToEnd), POLL).toBeLessThan(2)
   })
 })
+
+describe.skipIf(!hasBrowser)('at 720 by 800 px', () => {
+  it.each(['caches', 'journal', 'objects', 'faults'])('the tab %s starts in the upper half', async (hash) => {
+    const { url, server } = await startKind()
+    await fetchAsAdmin(server, DEPLOYMENTS)
+    const { page } = await openDashboard(url, { hash, viewport: { width: 720, height: 800 } })
+    await page.getByRole('heading', { name: 'Reads by outcome' }).waitFor()
+
+    expect((await page.getByRole('tabpanel').boundingBox())!.y).toBeLessThan(400)
+    expect(await page.evaluate(clippedContent)).toEqual([])
+  })
+})

@@ -108,7 +108,10 @@ describe.skipIf(!hasBrowser)("the editor's result", () => {
   })
 
   it.each(['Create', 'Apply'])('names a missing owner instead of losing the object in %s', async (action) => {
-    const editing = await editSettings([SETTINGS, configMap('owner')])
+    const served = await startServer({ controllers: ['garbagecollector'] })
+    const editing = await openEditing(served, [SETTINGS, configMap('owner')], 'objects')
+    await editing.select('configmaps')
+    await editing.openObject('settings')
     const { button, paste, outcome } = editing
     const maps = mapsOf(editing)
     const owner = { apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid: (await maps.get('owner')).metadata.uid }

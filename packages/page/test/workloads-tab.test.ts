@@ -243,3 +243,15 @@ describe.skipIf(!hasBrowser)('workloads', () => {
     expect(await page.getByText('cut to its last 1,000 lines').count()).toBe(notices)
   })
 })
+
+describe.skipIf(!hasBrowser)('a workload whose volume is missing', () => {
+  it.each([{ secret: { secretName: 'gone' } }, { configMap: { name: 'gone' } }])('fails with %j', async (source) => {
+    const container = { name: 'app', image: 'web', volumeMounts: [{ name: 'data', mountPath: '/data' }] }
+    const spec = { containers: [container], volumes: [{ name: 'data', ...source }] }
+    const stuck = workload('Deployment', 'web', { template: { metadata: { labels: { app: 'web' } }, spec } })
+    const { page, row } = await openWorkloads([workload('Deployment', 'api'), stuck])
+    await row('web').getByText('FailedMount').waitFor()
+
+    expect(await page.getByRole('row').nth(1).textContent()).toMatch(/^web.*failing/)
+  })
+})

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createProgram } from './program.ts'
-import { exposureWarning } from './serve-command.ts'
+import { exposureWarning, kubectlHint } from './serve-command.ts'
 import type { ExploreFlags } from './explore-command.ts'
 import { portOptions, type ServerFlags } from './server-flags.ts'
 
@@ -187,6 +187,18 @@ describe('the command line', () => {
     const examples = help.match(/(?<=^ {2}freshread ).*/gm)!
     expect(examples).toHaveLength(3)
     for (const example of examples) expect(await read(...example.split(/ +/))).toHaveProperty('port')
+  })
+
+  it.each([
+    [[], 'http', undefined, 'kubectl --server http://a get namespaces'],
+    [['--preset=kind', '--no-tls'], 'http', undefined, 'kubectl --server http://a get namespaces'],
+    [['--tls'], 'https', undefined, 'add --kubeconfig FILE'],
+    [['--token-auth-file=t'], 'https', undefined, 'add --kubeconfig FILE'],
+    [['--token-auth-file=t'], 'https', 'k', 'kubectl --kubeconfig k get namespaces'],
+    [['--token-auth-file=t', '--no-tls'], 'http', undefined, 'only over TLS'],
+    [['--token-auth-file=t', '--no-tls'], 'http', 'k', 'only over TLS'],
+  ])('suggests only a kubectl command that works with %j', async (args, scheme, kubeconfig, hint) => {
+    expect(kubectlHint((await read('serve', ...args)) as ServerFlags, `${scheme}://a`, kubeconfig)).toContain(hint)
   })
 
   it('warns that the preset admits anyone if it has no TLS', async () => {

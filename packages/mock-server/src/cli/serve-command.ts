@@ -37,11 +37,7 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop)
   if (flags.json === true) printOutput(JSON.stringify({ url, port, pid: process.pid, kubeconfig, ca }))
   else {
-    const how =
-      kubeconfig === undefined ? `--server ${quoteArgument(url)}` : `--kubeconfig ${quoteArgument(kubeconfig)}`
-    const needsKubeconfig = flags.preset && ca !== undefined && kubeconfig === undefined
-    const hint = needsKubeconfig ? 'add --kubeconfig FILE to get credentials' : `kubectl ${how} get namespaces`
-    printOutput(`Kubernetes API at ${url}  (${hint})`)
+    printOutput(`Kubernetes API at ${url}  (${kubectlHint(flags, url, kubeconfig)})`)
     if (flags.control) {
       printOutput(`Dashboard at ${url}/_freshread/`)
       if (url.startsWith('https:') && flags.tlsCertFile === undefined) printError(certificateNotice(flags))
@@ -49,6 +45,24 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
   }
   const warning = exposureWarning(flags)
   if (warning !== undefined) printError(warning)
+}
+
+/** Returns a kubectl command that works with this server, or the flag that such a command needs. */
+export function kubectlHint(flags: ServerFlags, url: string, kubeconfig: string | undefined): string {
+  const hasTls = url.startsWith('https:')
+  if (!hasTls && needsCredentials(flags)) return 'kubectl sends credentials only over TLS, so use --tls for it'
+  if (kubeconfig !== undefined) return `kubectl --kubeconfig ${quoteArgument(kubeconfig)} get namespaces`
+  // Over TLS, kubectl asks for a user name if it has no credentials, even if the server needs none.
+  return hasTls ? 'add --kubeconfig FILE to get credentials' : `kubectl --server ${quoteArgument(url)} get namespaces`
+}
+
+/** Whether the server denies most requests without credentials. */
+function needsCredentials(flags: ServerFlags): boolean {
+  const authenticates = flags.preset
+    ? flags.tls !== false || flags.tlsCertFile !== undefined
+    : flags.tokenAuthFile !== undefined || flags.clientCaFile !== undefined
+  const limitsAnonymous = flags.authorizationMode === 'RBAC' || flags.anonymousAuth === undefined
+  return flags.anonymousAuth === false || (authenticates && limitsAnonymous)
 }
 
 /** Returns a notice that the browser's certificate warning is expected, because the server generated the certificate. */
@@ -72,14 +86,11 @@ export function exposureWarning(flags: ServerFlags): string | undefined {
       : [`Web pages from ${cors.includes('*') ? 'any origin' : origins.join(', ')} can use the API.`]
   if (isLoopbackAddress(bind) || bind === 'localhost') return pages[0]
   const what = etcd === undefined ? 'all objects' : `all objects in ${etcd}`
-  const authenticates = flags.preset
-    ? flags.tls !== false || flags.tlsCertFile !== undefined
-    : flags.tokenAuthFile !== undefined || flags.clientCaFile !== undefined
-  const limitsAnonymous = flags.authorizationMode === 'RBAC' || flags.anonymousAuth === undefined
-  const isGuarded = flags.anonymousAuth === false || (authenticates && limitsAnonymous)
   const who = control && controlFrom === 'anyone' ? 'any machine' : 'this machine only'
   const lines = [
-    ...(isGuarded ? [] : [`Anyone who can reach ${bind} can read and write ${what} without credentials.`]),
+    ...(needsCredentials(flags)
+      ? []
+      : [`Anyone who can reach ${bind} can read and write ${what} without credentials.`]),
     ...(control ? [`The control routes are reachable from ${who}.`] : []),
     ...pages,
   ]

@@ -41,6 +41,8 @@ function describeEffect(effect: ActiveFault['effect']): string {
 
 function describeMatch(match: ActiveFault['match']): string {
   if (match === 'predicate') return ' that a function selects'
-  const fields = Object.entries(match).map(([name, value]) => `${name} "${value}"`)
+  const fields = Object.entries(match).map(([name, value]) =>
+    name === 'group' && value === '' ? 'the core group' : `${name} "${value}"`,
+  )
   return fields.length > 0 ? ` with ${fields.join(', ')}` : ''
 }

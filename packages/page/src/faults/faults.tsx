@@ -1,11 +1,11 @@
 import type { ThrottleOptions } from '@freshread/mock-server'
-import { useSignal } from '@preact/signals'
+import { signal, useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { usePage } from '../page.ts'
 import { SAMPLES_SKIP_FAULTS } from '../sample-requests.ts'
 import { ActiveFaults } from './active-faults.tsx'
 import { removeOlderThrottles } from './older-throttles.ts'
-import { failureOutcome, latencyOutcome, throttleOutcome, type Match, type Outcome } from './outcome.ts'
+import { dropOutcome, failureOutcome, latencyOutcome, throttleOutcome, type Match, type Outcome } from './outcome.ts'
 import { useActiveFaults } from './use-active-faults.ts'
 
 const STATUSES = [
@@ -24,24 +24,19 @@ const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete']
 /** A new option of the throttle must get a field in the form, or be excluded here. */
 type ThrottleForm = Record<Exclude<keyof ThrottleOptions, 'retryAfterSeconds'>, unknown>
 
+// Outside the component, so that it outlives a change of tab.
+const outcome = signal<Outcome | undefined>(undefined)
+
 /** Injects errors, latency, throttling and lost connections. */
 export function Faults(): JSX.Element {
   const { cluster, run } = usePage()
-  const outcome = useSignal<Outcome | undefined>(undefined)
   const chosenStatus = useSignal('')
-  const apply = (
-    operation: string,
-    args: Readonly<Record<string, unknown>>,
-    then: Outcome,
-    finish?: () => Promise<void>,
-  ): void => {
-    void run(async () => {
-      outcome.value = undefined
-      await cluster.control(operation, args)
-      await finish?.()
-      outcome.value = then
-    })
+  const submit = (action: () => Promise<Outcome>): void => {
+    outcome.value = undefined
+    void run(async () => (outcome.value = await action()))
   }
+  const apply = (operation: string, args: Readonly<Record<string, unknown>>, then: Outcome): void =>
+    submit(() => cluster.control(operation, args).then(() => then))
   return (
     <div class="panel faults">
       <FaultForm
@@ -94,9 +89,11 @@ export function Faults(): JSX.Element {
         title="Throttle requests"
         button="Throttle"
         onApply={({ concurrency, serviceMs }, match) =>
-          apply('throttle', { concurrency, serviceMs, match } satisfies ThrottleForm, throttleOutcome(match), () =>
-            removeOlderThrottles(cluster, match),
-          )
+          submit(async () => {
+            await cluster.control('throttle', { concurrency, serviceMs, match } satisfies ThrottleForm)
+            await removeOlderThrottles(cluster, match)
+            return throttleOutcome(match)
+          })
         }
       >
         <label>
@@ -114,11 +111,10 @@ export function Faults(): JSX.Element {
         button="Drop"
         hasVerb={false}
         onApply={({ ending, resource }) =>
-          apply(
-            'dropWatches',
-            { clean: ending === 'clean', expired: ending === 'expired', ...(resource && { resource }) },
-            () => 'Watches dropped.',
-          )
+          submit(async () => {
+            const options = { clean: ending === 'clean', expired: ending === 'expired', resource }
+            return dropOutcome(await cluster.control<number>('dashboard/dropWatches', options), options.expired)
+          })
         }
       >
         <label>
@@ -156,10 +152,10 @@ function OutcomeText({ outcome }: { readonly outcome: Outcome }): JSX.Element {
   return <>{active && outcome(active)}</>
 }
 
-/** Splits a cache's name, such as `deployments.apps`, into the fields of a match. */
+/** Splits a cache's name, such as `deployments.apps`, into the fields of a match. The core group's name is empty. */
 function matchOf({ verb, resource: name }: Match): Match {
   const [resource, ...group] = name?.split('.') ?? []
-  return { ...(verb && { verb }), ...(resource && { resource }), ...(group.length > 0 && { group: group.join('.') }) }
+  return { ...(verb && { verb }), ...(resource && { resource, group: group.join('.') }) }
 }
 
 /** A form for one kind of fault and the requests that it matches. Empty fields are omitted. */

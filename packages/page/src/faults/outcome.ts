@@ -39,6 +39,11 @@ export function throttleOutcome(match: Match): Outcome {
   }
 }
 
+export function dropOutcome(count: number, hasExpired: boolean): Outcome {
+  const dropped = count === 0 ? 'No open watch matched.' : `${count === 1 ? '1 watch' : `${count} watches`} dropped.`
+  return () => (hasExpired ? `${dropped} A new watch from an earlier version gets 410.` : dropped)
+}
+
 type EffectField = 'status' | 'latencyMs' | 'concurrency'
 type FaultWith<Field extends EffectField> = ActiveFault & { readonly effect: Readonly<Record<Field, number>> }
 

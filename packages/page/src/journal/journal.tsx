@@ -10,6 +10,7 @@ import { SearchField } from '../ui/search-field.tsx'
 import { search } from '../ui/search.ts'
 import { ServedMark } from '../ui/served-mark.tsx'
 import { Split } from '../ui/split.tsx'
+import { useRevealed } from '../ui/use-revealed.ts'
 import { Exchange } from './exchange.tsx'
 import { explanationOf } from './explanation.ts'
 import { clockTime, duration } from '../ui/format.ts'
@@ -51,11 +52,15 @@ export function Journal(): JSX.Element {
   const { live, request } = page
   const all = live.journal.value
   const found = useMemo(
-    () => search(isReads.value ? all.filter(isRead) : all, text.value, textOf),
+    () => search(isReads.value ? all.filter(isRead) : all, text.value, textOf, statusTest),
     [all, text.value, isReads.value],
   )
   // Look up the entry again, because the request may have completed or left the journal since it was selected.
   const chosen = request.value && all.findLast((entry) => isSameRequest(entry, request.value!))
+  useRevealed(request.value, chosen, found, () => {
+    text.value = ''
+    isReads.value = false
+  })
   const close = (): void => void (request.value = undefined)
   const clear = async (): Promise<void> => {
     if (confirm(CLEAR_QUESTION)) await page.control('clearJournal')
@@ -125,6 +130,12 @@ function Url({ entry }: { readonly entry: ReportedEntry }): JSX.Element {
 function tagsOf({ details: { isInjected, isAbandoned, isOpen, watchError } }: ReportedEntry): string[] {
   const tags = [isInjected && 'injected', isAbandoned && 'abandoned', isOpen && 'open']
   return [...tags, watchError && `ERROR ${watchError.code}`].filter((tag) => typeof tag === 'string')
+}
+
+/** Reads a number such as 500 as a status, which a watch reports in its ERROR event. Other numbers are ordinary words. */
+function statusTest(term: string): ((entry: ReportedEntry) => boolean) | undefined {
+  if (!/^[1-5]\d\d$/.test(term)) return undefined
+  return (entry) => statusOf(entry) === Number(term) || entry.details.watchError?.code === Number(term)
 }
 
 /** The text that the filter searches: a request's row, its decoded query, and each description of its outcome. */

@@ -7,6 +7,8 @@ import type { SentRequest, Side, TranscriptEvent, Update } from './transcripts.t
 /** An endless loop must not send the page more than it can draw, or Stop would not respond. */
 const MAX_EVENTS = 500
 
+const isFreeze = (event: Parameters<typeof splitEvent>[0]): boolean => splitEvent(event).kind === 'stale'
+
 /** Reports one side's requests and output as they happen. Its clock starts when it is created. */
 export class Recorder {
   readonly #side: Side
@@ -14,11 +16,17 @@ export class Recorder {
   readonly #start = performance.now()
   #count = 0
   #inFlight = 0
+  #comingFreeze: PromiseWithResolvers<void> | undefined
 
   constructor(side: Side, report: (update: Update) => void) {
     this.#side = side
     this.#report = report
     report({ kind: 'started', side })
+  }
+
+  /** Resolves at the request with the schedule's first `stale`. Undefined if there is none, or if it has been sent. */
+  get comingFreeze(): Promise<void> | undefined {
+    return this.#comingFreeze?.promise
   }
 
   say(text: string, isError = false): void {
@@ -43,11 +51,16 @@ export class Recorder {
    */
   fetchFrom(server: LabServer, { hasReplicas, schedule }: Experiment, kill: () => void): Fetch {
     const events = parseSchedule(schedule)
+    if (events.some(isFreeze)) this.#comingFreeze = Promise.withResolvers()
     let count = 0
     return async (input, init) => {
       count++
       const faults = events.filter((event) => event.request === count)
       for (const fault of faults) this.say(`schedule: ${printSchedule([fault])}`)
+      if (faults.some(isFreeze)) {
+        this.#comingFreeze?.resolve()
+        this.#comingFreeze = undefined
+      }
       const request = new Request(typeof input === 'string' ? new URL(input, location.origin) : input, init)
       const { method, headers, signal } = request
       const { pathname, search } = new URL(request.url)

@@ -1,5 +1,4 @@
-import { systemClock } from '@freshread/core'
-import { pause } from '@freshread/core/apiserver'
+import { LabClock } from './lab-clock.ts'
 import type { LabServer } from './lab-server.ts'
 import type { Recorder } from './recorder.ts'
 
@@ -45,30 +44,43 @@ export class TimedControls {
   }
 
   /**
-   * Runs the other controls by the recorder's clock. Once `ended` aborts, the remaining ones run at once, so that a
-   * mistake in them still shows. `until(Infinity)` waits only for the last control.
+   * Runs the other controls at their times. Once `ended` aborts, the remaining ones run at once, so that a mistake in
+   * them still shows.
+   *
+   * @returns the code's `until`, and a promise for the last control
    */
-  play(recorder: Recorder, ended: AbortSignal): Until {
-    const reach = async (ms: number): Promise<void> => {
-      // A timer can fire a fraction of a millisecond early.
-      while (recorder.now() < ms && !ended.aborted) await pause(systemClock, ms - recorder.now(), ended)
-    }
+  play(recorder: Recorder, ended: AbortSignal): { readonly until: Until; readonly done: Promise<void> } {
+    const clock = new LabClock(ended)
     for (const { line } of this.#initial) recorder.control(line)
     let last = Promise.resolve()
     const scheduled = this.#later.map((step) => {
+      const isAwaited = Promise.withResolvers<void>()
+      ended.addEventListener('abort', () => isAwaited.resolve())
       last = last.then(async () => {
-        await reach(step.at)
-        recorder.control(recorder.now() < step.at ? `${step.line} (early, because the code has ended)` : step.line)
+        await clock.reach(step.at)
+        const freeze = this.#thawsNothing(step) ? recorder.comingFreeze : undefined
+        // The schedule's freeze would then last forever, so count from it instead. Code that waits for the thaw cannot
+        // send that request.
+        if (freeze) await Promise.race([freeze.then(() => clock.reach(clock.now() + step.at)), isAwaited.promise])
+        recorder.control(clock.now() < step.at ? `${step.line} (early, because the code has ended)` : step.line)
         await this.#run(step)
       })
-      return { at: step.at, done: last }
+      return { at: step.at, isAwaited, done: last }
     })
-    return async (seconds) => {
+    const until: Until = async (seconds) => {
       const ms = seconds * 1000
       if (Number.isNaN(ms)) throw new TypeError('until: expected the seconds since the start, such as until(2)')
-      await scheduled.findLast(({ at }) => at <= ms)?.done
-      if (ms !== Infinity) await reach(ms)
+      const due = scheduled.filter(({ at }) => at <= ms)
+      for (const { isAwaited } of due) isAwaited.resolve()
+      await due.at(-1)?.done
+      if (ms !== Infinity) await clock.reach(ms)
     }
+    return { until, done: last }
+  }
+
+  #thawsNothing(step: Step): boolean {
+    const earlier = [...this.#initial, ...this.#later.slice(0, this.#later.indexOf(step))]
+    return step.operation.startsWith('thaw') && !earlier.some(({ operation }) => operation.startsWith('freeze'))
   }
 
   async #run({ line, operation, isReplica }: Step): Promise<void> {

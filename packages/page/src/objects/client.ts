@@ -1,6 +1,7 @@
 import { FreshReadSession, isKubeError, isNotFound, KubeClient } from '@freshread/client'
 import type { KubeObject, ResourceClient } from '@freshread/client'
 import type { Cluster } from '../cluster.ts'
+import { explainBadValue } from './bad-value.ts'
 import type { ListedResource, Named } from './resources.ts'
 
 export const STATUS_IGNORED =
@@ -9,8 +10,7 @@ export const STATUS_IGNORED =
 /** The server's copy of a whole rejected structure, such as a pod template, in JSON or Go syntax. */
 const DUMPED_VALUE = /Invalid value: &?[\w.]*\{.*?\}: /g
 
-/** The server could not decode a value, and its message has neither the key nor a remedy. */
-const UNDECODABLE = /cannot unmarshal|illegal base64 data/
+const NOT_BASE64 = /illegal base64 data|cannot unmarshal (number|bool) .* type \[]uint8/
 /** The client appends its remedy after the request's method and URL. */
 const REMEDY = /\([A-Z]+ http\S+\)(\. .+)$/s
 
@@ -61,13 +61,19 @@ export async function findStored(
   }
 }
 
-/** An error's message with a full stop, and without the URL, function name or dump that only a programmer needs. */
-export function reasonOf(error: unknown): string {
+/**
+ * An error's message with a full stop, and without the URL, function name or dump that only a programmer needs.
+ *
+ * @param sent returns the manifest, in case the server could not decode one of its values
+ */
+export function reasonOf(error: unknown, sent: () => KubeObject | undefined): string {
   const message = (isKubeError(error) && error.status?.message) || (error as Error).message
+  const badValue = isKubeError(error) && !NOT_BASE64.test(message) && explainBadValue(message, sent)
+  if (badValue) return badValue
   // The message of throttling or a server's failure rarely says what kind of failure it is.
   const status = isKubeError(error) && (error.code === 429 || error.code >= 500) ? ` (status ${error.code})` : ''
   // The client's other remedies name its own options and methods.
-  const [, remedy = ''] = (UNDECODABLE.test(message) && REMEDY.exec((error as Error).message)) || []
+  const [, remedy = ''] = (NOT_BASE64.test(message) && REMEDY.exec((error as Error).message)) || []
   return (message + remedy)
     .replace(/^(parseManifests|mergeEdit): /, '')
     .replace(DUMPED_VALUE, '')

@@ -47,9 +47,12 @@ export class Creation {
         const isOwn = this.#created.some(({ object }) => object.metadata!.name === manifest.metadata.name)
         const advice = isOwn && isAlreadyExists(cause) ? ' You have just created it, so remove it from the text.' : ''
         const progress = done.length > 0 ? ` ${describeCreated(done)} Create continues with the rest.` : ''
-        throw new Error(`object ${done.length + 1} of ${manifests.length}: ${reasonOf(cause)}${advice}${progress}`, {
-          cause,
-        })
+        throw new Error(
+          `object ${done.length + 1} of ${manifests.length}: ${reasonOf(cause, () => manifest)}${advice}${progress}`,
+          {
+            cause,
+          },
+        )
       }
     }
     return done
@@ -66,7 +69,7 @@ export class Creation {
     const { apiVersion = '', kind = '' } = manifest
     const client = await this.#clientFor(kube, manifest)
     const resource = listedResource(apiVersion, client.name, kind, client.namespace !== '')
-    await checkOwners(kube, manifest, client.namespace)
+    await checkOwners(this.#cluster, manifest, client.namespace)
     const created = { resource, source: JSON.stringify(manifest), object: await client.create(manifest) }
     this.#created.push(created)
     return created

@@ -5,13 +5,14 @@ import {
   type KubeObject,
   type ResourceClient,
 } from '@freshread/client'
-import { formatManifests } from '@freshread/client/yaml'
+import { formatManifests, parseManifests } from '@freshread/client/yaml'
 import { batch, signal, type Signal } from '@preact/signals'
 import type { Cluster } from '../cluster.ts'
 import { confirmUnload } from '../ui/confirm-unload.ts'
 import { clientOf, findStored, reasonOf, resourceIn } from './client.ts'
 import { describeConflict, type FieldDiff } from './conflict.ts'
 import { Creation, describeCreated } from './creation.ts'
+import { isReplaced } from './replacement.ts'
 import { keyOf, namedOf, type ListedResource, type Named } from './resources.ts'
 import { overwrite, saveText } from './save-text.ts'
 import { templateOf } from './templates.ts'
@@ -54,6 +55,8 @@ export class Draft {
   #savedText = ''
   /** The texts since `original` whose saves have an unknown result. */
   #unconfirmed: string[] = []
+  /** The server on which the object was last seen. */
+  #serverId: string | undefined
 
   /** Returns the object's unsaved draft, or else starts one. */
   static open(cluster: Cluster, resource: ListedResource, object?: Named): Draft {
@@ -66,6 +69,7 @@ export class Draft {
 
   private constructor(cluster: Cluster, resource: ListedResource, object: Named | undefined) {
     this.#cluster = cluster
+    this.#serverId = cluster.info?.serverId
     this.#creation = new Creation(cluster, object?.namespace || 'default')
     this.resource = resource
     this.object = object
@@ -89,6 +93,20 @@ export class Draft {
     return this.text.value !== this.#savedText
   }
 
+  /** Whether the server has restarted since it last had the object. */
+  get predatesRestart(): boolean {
+    return this.#serverId !== this.#cluster.info?.serverId
+  }
+
+  /** Reads the object from storage. Returns `null` if it does not exist, and `undefined` while creating objects. */
+  async findStored(): Promise<KubeObject | null | undefined> {
+    const serverId = this.#cluster.info?.serverId
+    const stored = this.object && (await findStored(this.#cluster, this.resource, this.object))
+    const original = this.original.peek()
+    if (stored && !(original && isReplaced(original, stored))) this.#serverId = serverId
+    return stored
+  }
+
   isOf(resource: ListedResource, object: Named | undefined): boolean {
     return resource.name === this.resource.name && (object && keyOf(object)) === (this.object && keyOf(this.object))
   }
@@ -107,7 +125,7 @@ export class Draft {
   async reload(): Promise<void> {
     await this.#run('load', async () => {
       this.#start(this.object ? this.#savedText : templateOf(this.resource))
-      const stored = this.object && (await findStored(this.#cluster, this.resource, this.object))
+      const stored = await this.findStored()
       if (stored) this.#show(stored)
     })
   }
@@ -118,8 +136,8 @@ export class Draft {
       const resource = this.#resourceIn(kube)
       const text = this.text.value
       const saving = conflict
-        ? overwrite(kube, resource, conflict)
-        : saveText(kube, resource, this.original.value!, text, this.#unconfirmed)
+        ? overwrite(this.#cluster, resource, conflict)
+        : saveText(this.#cluster, resource, this.original.value!, text, this.#unconfirmed)
       const { stored, summary } = await saving.catch((error: unknown) => {
         if (!(error instanceof EditConflictError) && mayHaveBeenApplied(error)) this.#unconfirmed.push(text)
         throw error
@@ -153,7 +171,7 @@ export class Draft {
       const uid = this.original.value!.metadata!.uid!
       await this.#resourceIn(kube).delete(this.object!.name, { preconditions: { uid } })
       this.#start(this.#savedText)
-      const stored = await findStored(this.#cluster, this.resource, this.object!)
+      const stored = await this.findStored()
       if (stored?.metadata!.uid !== uid) return true
       this.#show(stored)
       return false
@@ -177,7 +195,8 @@ export class Draft {
       return result
     } catch (error) {
       const conflict = error instanceof EditConflictError ? error : undefined
-      const { text, diffs } = conflict ? describeConflict(conflict) : { text: reasonOf(error), diffs: [] }
+      const sent = (): KubeObject | undefined => parseManifests(this.text.value)[0]
+      const { text, diffs } = conflict ? describeConflict(conflict) : { text: reasonOf(error, sent), diffs: [] }
       this.outcome.value = { text: `Could not ${verb}: ${text}`, isBad: true, conflict, diffs }
       return undefined
     } finally {
@@ -193,6 +212,7 @@ export class Draft {
     // The field would dominate the YAML, and `mergeEdit` keeps its current value.
     Reflect.deleteProperty(stored.metadata!, 'managedFields')
     this.original.value = stored
+    this.#serverId = this.#cluster.info?.serverId
     this.#unconfirmed = []
     this.#start(formatManifests([stored]))
   }

@@ -3,8 +3,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
 import { useReloaded } from '../ui/use-reloaded.ts'
-import { findStored } from './client.ts'
-import { deletionQuestion, explainTermination } from './deletion.ts'
+import { deletionQuestion, explainAbsence, explainTermination } from './deletion.ts'
 import { DiffView } from './diff-view.tsx'
 import type { Draft } from './draft.ts'
 import { ObjectEvents } from './object-events.tsx'
@@ -27,14 +26,15 @@ interface ManifestProps {
 
 /** An object's YAML, Events and logs. Edits are ordinary requests: they are journaled, and faults apply. */
 export function Manifest({ draft, onReplace, logs, initialView = 'YAML', children }: ManifestProps): JSX.Element {
-  const { cluster } = usePage()
+  const { live } = usePage()
+  const info = live.info.value!
   const { resource, object } = draft
   const original = draft.original.value
   const outcome = draft.outcome.value
   const progress = draft.progress.value
   const { isBusy, isLoaded } = draft
   // It starts again with each `original`, so that it is never the older of the two.
-  const { value: stored } = useReloaded(async () => object && findStored(cluster, resource, object), [original])
+  const { value: stored } = useReloaded(() => draft.findStored(), [original])
   const view = useSignal<string>(initialView)
   const logView = object && resource.name === 'pods' ? <PodLog pod={object} /> : logs
   const views = logView ? ['YAML', 'Events', 'Logs'] : ['YAML', 'Events']
@@ -58,7 +58,8 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
   }
   const remove = async (): Promise<void> => {
     const loss = draft.isUnsaved ? ' Your unsaved text is discarded.' : ''
-    if (confirm(deletionQuestion(resource.name, draft.label) + loss) && (await draft.delete())) onReplace(undefined)
+    if (confirm(deletionQuestion(resource.name, draft.label, info) + loss) && (await draft.delete()))
+      onReplace(undefined)
   }
 
   return (
@@ -88,14 +89,16 @@ export function Manifest({ draft, onReplace, logs, initialView = 'YAML', childre
         </button>
       </header>
       {children}
-      {isGone && !isBusy && (
+      {/* Only a new connection shows whether the server has restarted. */}
+      {isGone && !isBusy && live.isConnected.value && (
         <p class="notice">
-          {stored
-            ? 'This object was deleted and created again, or restored from a backup. Reload shows the new YAML.'
-            : `This object has been deleted.${isNew ? ' Create restores it from this YAML.' : ''}`}
+          {explainAbsence(stored !== null, draft.predatesRestart)}
+          {stored ? ' Reload shows the new YAML.' : isNew && ' Create restores it from this YAML.'}
         </p>
       )}
-      {latest?.metadata!.deletionTimestamp && stored !== null && <p class="notice">{explainTermination(latest)}</p>}
+      {latest?.metadata!.deletionTimestamp && stored !== null && (
+        <p class="notice">{explainTermination(latest, info)}</p>
+      )}
       <p role="status" class={outcome?.isBad ? 'bad' : 'weak'} tabIndex={outcome?.isBad ? 0 : undefined}>
         {(outcome?.isBad || !isGone) && outcome?.text}
       </p>

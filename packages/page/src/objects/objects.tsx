@@ -9,9 +9,10 @@ import { isRead, resourceOf } from '../served.ts'
 import { isSystemResource } from '../system-resources.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { SearchField } from '../ui/search-field.tsx'
-import { search } from '../ui/search.ts'
+import { labelSelectors, search } from '../ui/search.ts'
 import { Split } from '../ui/split.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
+import { useRevealed } from '../ui/use-revealed.ts'
 import { clientOf } from './client.ts'
 import { terminatingLabel } from './deletion.ts'
 import { Draft } from './draft.ts'
@@ -70,7 +71,7 @@ function ObjectList({ resources, resource }: ObjectListProps): JSX.Element {
         rows,
         text.value,
         ({ object, cells }) => `${keyOf(namedOf(object))} ${cells.join(' ')}`,
-        ({ object }) => object.metadata!.labels,
+        labelSelectors(({ object }) => object.metadata!.labels),
       ),
     [rows, text.value],
   )
@@ -90,6 +91,7 @@ function ObjectList({ resources, resource }: ObjectListProps): JSX.Element {
     () => draft && rows.find(({ object }) => draft.isOf(resource, namedOf(object))),
     [rows, draft],
   )
+  useRevealed(draft, selected, found, () => (text.value = ''))
   return (
     <>
       <div class="filter">

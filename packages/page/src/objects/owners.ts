@@ -1,13 +1,18 @@
 import { isNotFound, type KubeClient, type KubeObject } from '@freshread/client'
+import type { Cluster } from '../cluster.ts'
+import { clientOf } from './client.ts'
 
 type Owner = NonNullable<NonNullable<KubeObject['metadata']>['ownerReferences']>[number]
 
 /**
- * Throws if all the owners of an object are gone, because a write would succeed and then lose the object.
+ * Throws if a garbage collector runs and all the owners of an object are gone, because a write would succeed and then
+ * lose the object.
  *
  * @param namespace the object's namespace, which is also that of its namespaced owners
  */
-export async function checkOwners(kube: KubeClient, object: KubeObject, namespace: string): Promise<void> {
+export async function checkOwners(cluster: Cluster, object: KubeObject, namespace: string): Promise<void> {
+  if (!cluster.info?.hasGarbageCollector) return
+  const kube = clientOf(cluster)
   const owners = object.metadata!.ownerReferences
   // The server reports a malformed reference itself.
   if (!Array.isArray(owners) || owners.length === 0 || !owners.every(isComplete)) return

@@ -3,7 +3,7 @@ import { systemClock } from '@freshread/core'
 import { messageOf, pause } from '@freshread/core/apiserver'
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useRef } from 'preact/hooks'
 import { containerNames } from '../../../client/src/workloads/default-container.ts'
 import { isUnstarted } from '../../../client/src/workloads/status/container-status.ts'
 import { podProblem } from '../../../client/src/workloads/status/pod-problem.ts'
@@ -32,6 +32,9 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
   const selected = useSignal<string | undefined>(undefined)
   const previous = useSignal(false)
   const log = useSignal<Log>({})
+  const view = useRef<HTMLPreElement>(null)
+  /** Whether the user has scrolled up. New lines would then move the text, because as many old ones are cut. */
+  const isPaused = useSignal(false)
 
   const shownContainer = (): string | undefined => selected.value ?? (pod.value && suspectContainer(pod.value))
   const read = async (signal: AbortSignal): Promise<Log> => {
@@ -48,14 +51,18 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
   }
   const poll = async (signal: AbortSignal): Promise<void> => {
     while (!signal.aborted) {
-      const result = await read(signal).catch((error: unknown) => ({ error: messageOf(error) }))
+      const result = isPaused.value
+        ? log.value
+        : await read(signal).catch((error: unknown) => ({ error: messageOf(error) }))
       if (signal.aborted) return
-      log.value = result
+      if (!isPaused.value) log.value = result
       await pause(systemClock, POLL_MS, signal)
     }
   }
   useEffect(() => {
     const closed = new AbortController()
+    isPaused.value = false
+    view.current?.scrollTo(0, 0)
     void poll(closed.signal)
     return () => closed.abort()
   }, [path, selected.value, previous.value])
@@ -91,10 +98,19 @@ export function PodLog({ pod: { namespace, name } }: { readonly pod: Named }): J
         </p>
       )}
       {text && (
-        <pre class="log" role="log" aria-label="Log" tabIndex={0}>
+        <pre
+          ref={view}
+          class="log"
+          role="log"
+          aria-label="Log"
+          tabIndex={0}
+          // The column is reversed, so its end is at 0.
+          onScroll={({ currentTarget }) => (isPaused.value = currentTarget.scrollTop < -1)}
+        >
           {lines.slice(-TAIL_LINES).join('')}
         </pre>
       )}
+      {text && <p class="weak">{isPaused.value ? 'Paused. Scroll to the end for new lines.' : 'Following the log.'}</p>}
     </>
   )
 }

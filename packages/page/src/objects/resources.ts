@@ -45,6 +45,6 @@ export function keyOf({ namespace, name }: Named): string {
 }
 
 /** Whether a resource holds Events, which two API groups serve. */
-export function isEvents({ name }: ListedResource): boolean {
+export function isEvents({ name }: Pick<ListedResource, 'name'>): boolean {
   return name === 'events' || name === 'events.events.k8s.io'
 }

@@ -1,7 +1,8 @@
 // Saves an edited manifest, as docs/client/editing.md describes.
-import { type KubeClient, type KubeObject, type ResourceClient, retryOnConflict } from '@freshread/client'
+import { type KubeObject, type ResourceClient, retryOnConflict } from '@freshread/client'
 import type { EditConflictError } from '@freshread/client'
 import { parseManifests } from '@freshread/client/yaml'
+import type { Cluster } from '../cluster.ts'
 import { STATUS_IGNORED } from './client.ts'
 import { differingPaths } from './fields.ts'
 import { checkOwners } from './owners.ts'
@@ -20,7 +21,7 @@ export interface Saved {
  * @param unconfirmed the texts of earlier saves that may have been applied
  */
 export function saveText(
-  kube: KubeClient,
+  cluster: Cluster,
   resource: ResourceClient,
   original: KubeObject,
   text: string,
@@ -31,7 +32,7 @@ export function saveText(
     throw new TypeError('the text must have exactly one object. To create objects, use New')
   const pasted = edited.metadata.resourceVersion
   if (!pasted) keepOmittedMetadata(edited, original)
-  return update(kube, resource, original, (current) => {
+  return update(cluster, resource, original, (current) => {
     // Against another version, pasted text would undo the changes between the two, as if the user had made them.
     const base = [withStoredChanges(original, unconfirmed, current), current].find(
       ({ metadata }) => !pasted || metadata!.resourceVersion === String(pasted),
@@ -57,14 +58,14 @@ function keepOmittedMetadata(manifest: KubeObject, original: KubeObject): void {
 }
 
 /** Saves the user's side of a conflict. A value that has changed again since then causes another conflict. */
-export function overwrite(kube: KubeClient, resource: ResourceClient, conflict: EditConflictError): Promise<Saved> {
-  return update(kube, resource, conflict.current, (current) =>
+export function overwrite(cluster: Cluster, resource: ResourceClient, conflict: EditConflictError): Promise<Saved> {
+  return update(cluster, resource, conflict.current, (current) =>
     mergeUnlessReplaced(conflict.current, conflict.merged, current),
   )
 }
 
 function update(
-  kube: KubeClient,
+  cluster: Cluster,
   resource: ResourceClient,
   { metadata }: KubeObject,
   merge: (current: KubeObject) => KubeObject,
@@ -73,7 +74,7 @@ function update(
     const current = await resource.get(metadata!.name!)
     const sent = merge(current)
     if (differingPaths(sent.metadata!.ownerReferences, current.metadata!.ownerReferences).length > 0) {
-      await checkOwners(kube, sent, resource.namespace)
+      await checkOwners(cluster, sent, resource.namespace)
     }
     const stored = await resource.update(sent)
     return { stored, summary: summarize(current, sent, stored) }

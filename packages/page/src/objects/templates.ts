@@ -34,8 +34,15 @@ const REQUIRED: ReadonlyMap<string, object> = new Map(
   }),
 )
 
+/** These get their pods' label too. A Deployment would adopt a ReplicaSet that had it. */
+const LABELLED: readonly string[] = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps']
+
 /** The text that New starts with. */
 export function templateOf({ name, apiVersion, kind, isNamespaced }: ListedResource): string {
-  const metadata = { ...(isNamespaced && { namespace: 'default' }), name: NAME }
+  const metadata = {
+    ...(isNamespaced && { namespace: 'default' }),
+    name: NAME,
+    ...(LABELLED.includes(name) && { labels }),
+  }
   return formatManifests([{ apiVersion, kind, metadata, ...REQUIRED.get(name) }])
 }

@@ -7,7 +7,7 @@ export function FirstSteps(): JSX.Element {
   const page = usePage()
   const sendSamples = (): void => {
     page.toggleSamples()
-    // On a phone, the chart appears below the tab's own content.
+    // In a narrow window, the chart appears below the tab's own content.
     requestAnimationFrame(() => document.querySelector('.timeline')?.scrollIntoView({ block: 'nearest' }))
   }
   return (

@@ -93,7 +93,8 @@ export function Timeline({
   }
   const openInJournal = (): void => {
     if (pointed.value === undefined) return
-    request.value = pointed.value.entry
+    // A copy counts as a new selection, which the journal's filter must not hide.
+    request.value = { ...pointed.value.entry }
     page.open('journal')
   }
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -2,15 +2,24 @@ import type { JSX } from 'preact'
 import { usePage } from '../page.ts'
 import { pathPrefix } from '../path-prefix.ts'
 
-/** A kubectl command for this server. With TLS or authentication, the address alone is not enough. */
+/** A kubectl command for this server, or the reason why there is none. With TLS, the address alone is not enough. */
 export function Kubectl({ args }: { readonly args: string }): JSX.Element {
-  const needsKubeconfig = location.protocol === 'https:' || usePage().live.info.value?.isAnonymous
+  const hasTls = location.protocol === 'https:'
+  const { live } = usePage()
+  if (!hasTls && live.info.value?.needsCredentials) {
+    return (
+      <p>
+        This server needs credentials, which kubectl sends only over TLS. To use kubectl, start it with{' '}
+        <code>--tls</code>.
+      </p>
+    )
+  }
   return (
     <p>
       <code>
-        kubectl {needsKubeconfig ? '--kubeconfig FILE' : `--server ${location.origin + pathPrefix}`} {args}
+        kubectl {hasTls ? '--kubeconfig FILE' : `--server ${location.origin + pathPrefix}`} {args}
       </code>
-      {needsKubeconfig && ' (start the server with the same flag, and it writes that file)'}
+      {hasTls && ' (start the server with the same flag, and it writes that file)'}
     </p>
   )
 }

@@ -22,6 +22,7 @@ type Verdict = Omit<Health, 'ready'>
 
 /** The kubelet also resets a container's backoff once it has run for this long. */
 const STABLE_AFTER_MS = 600_000
+const VOLUME_WARNING = /\bFailed(Mount|AttachVolume):/
 
 /** @param now the server's time */
 export async function healthOf(workload: Workload, explain: Explain, now: number): Promise<Health> {
@@ -82,8 +83,10 @@ function unreadyVerdict(workload: Workload, { state, message }: Readiness, cause
     const reason = [failure?.reason ?? message, brief || failure?.message].filter(Boolean).join(': ')
     return { state: 'failing', reason, pod }
   }
+  // The status of a pod that lacks a volume says only ContainerCreating.
+  const lacksVolume = (pod?.object as Pod | undefined)?.status?.phase === 'Pending' && VOLUME_WARNING.test(cause)
   return {
-    state: isBroken || cause.includes('FailedCreate:') ? 'failing' : 'progressing',
+    state: isBroken || lacksVolume || cause.includes('FailedCreate:') ? 'failing' : 'progressing',
     reason: brief || message,
     pod,
   }

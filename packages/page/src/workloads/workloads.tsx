@@ -1,4 +1,4 @@
-import type { Deployment, Pod } from '@freshread/client/types'
+import type { CronJob, Deployment, Pod } from '@freshread/client/types'
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { StaleMark, StaleNotice } from '../caches/stale.tsx'
@@ -11,9 +11,10 @@ import { usePage } from '../page.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { Kubectl } from '../ui/kubectl.tsx'
 import { SearchField } from '../ui/search-field.tsx'
-import { search } from '../ui/search.ts'
+import { labelSelectors, search } from '../ui/search.ts'
 import { Split } from '../ui/split.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
+import { useRevealed } from '../ui/use-revealed.ts'
 import { isSystem, loadWorkloads, needsAttention, type WorkloadRow } from './load.ts'
 import { podsOf, WORKLOAD_RESOURCES, type Member } from './ownership.ts'
 import { WorkloadLog } from './workload-log.tsx'
@@ -49,13 +50,19 @@ export function Workloads(): JSX.Element {
   const { cluster, live, isUnused } = usePage()
   const { value: list, error } = useReloaded(() => loadWorkloads(cluster, live.now()), [])
   const rows = list?.rows ?? []
-  const found = search(rows, text.value, ({ key, state, reason }) => `${key} ${state} ${reason}`, labelsOf)
+  const found = search(
+    rows,
+    text.value,
+    ({ key, state, reason }) => `${key} ${state} ${reason}`,
+    labelSelectors(labelsOf),
+  )
   const troubled = Map.groupBy(rows.filter(needsAttention), ({ state }) => state)
   const draft = opened.value?.draft
   // A workload that the pane has just created again had no row at the time.
   const selected =
     draft &&
     rows.find((row) => row.key === opened.value?.key || draft.isOf(row.root.resource, row.root.object.metadata))
+  useRevealed(draft, selected, found, () => (text.value = ''))
   const open = (next: Draft | undefined): void => {
     opened.value = next && { draft: next, key: rows.find((row) => memberOf(row, next))?.key }
   }
@@ -72,9 +79,9 @@ export function Workloads(): JSX.Element {
     <Split name="workloads" pane={pane} onClose={() => open(undefined)}>
       {list && rows.every(isSystem) && !list.differences.includes('created') && (
         <div class="nothing">
-          <p>You have no workloads yet. Create one, and its health appears here:</p>
+          <p>You have no workloads yet. Create one, and its health appears here.</p>
           {import.meta.env.MODE === 'site' ? (
-            <p>open the Pods tab.</p>
+            <p>Open the Pods tab.</p>
           ) : (
             <Kubectl args="create deployment web --image=nginx" />
           )}
@@ -119,7 +126,9 @@ export function Workloads(): JSX.Element {
 
 /** A workload's own labels and those of its pods, because many manifests label only the pods. */
 function labelsOf({ root: { object } }: WorkloadRow): Record<string, string> {
-  return { ...(object as Deployment).spec?.template?.metadata?.labels, ...object.metadata.labels }
+  const { spec } = object as Deployment & CronJob
+  const template = spec?.template ?? spec?.jobTemplate?.spec?.template
+  return { ...template?.metadata?.labels, ...spec?.jobTemplate?.metadata?.labels, ...object.metadata.labels }
 }
 
 function memberOf({ root, dependents }: WorkloadRow, draft: Draft): Member | undefined {

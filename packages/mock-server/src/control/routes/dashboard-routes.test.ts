@@ -12,17 +12,26 @@ function start(options: KubeServerOptions = {}) {
 }
 
 test.each([
-  [{}, { hasCluster: false, isAnonymous: false }],
-  [{ controllers: ['garbagecollector'] }, { hasCluster: false, isAnonymous: false }],
-  [{ cluster: true }, { hasCluster: true, isAnonymous: false }],
+  [{}, {}],
+  [{ controllers: ['garbagecollector'] }, { hasGarbageCollector: true }],
+  [{ controllers: ['namespace'] }, { hasNamespaceController: true }],
+  [{ cluster: true }, { hasCluster: true, hasGarbageCollector: true, hasNamespaceController: true }],
   [
     { tokens: {}, authorize: 'rbac' },
-    { hasCluster: false, isAnonymous: true },
+    { needsCredentials: true, isAnonymous: true },
   ],
 ] satisfies [KubeServerOptions, object][])(
-  'the info route reports hasCluster and isAnonymous for the server options %j',
+  'the info route describes a server with the options %j',
   async (options, expected) => {
-    expect(await start(options).get('info')).toEqual(expected)
+    expect(await start(options).get('info')).toEqual({
+      serverId: expect.any(String),
+      hasCluster: false,
+      hasNamespaceController: false,
+      hasGarbageCollector: false,
+      needsCredentials: false,
+      isAnonymous: false,
+      ...expected,
+    })
   },
 )
 

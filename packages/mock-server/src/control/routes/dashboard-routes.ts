@@ -1,19 +1,28 @@
 // Routes under `/_freshread/dashboard/`. They are not public API and may change freely, because the dashboard page and
 // the server are always built together.
 import type { KVEvent } from '@freshread/core'
+import { messageOf } from '@freshread/core/apiserver'
+import { alwaysAllow } from '../../apiserver/authorization/authorizer.ts'
 import { WarningRecorder } from '../../apiserver/wire/headers.ts'
 import type { KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
 import type { AccessControl } from './access.ts'
+import { Arguments } from './arguments.ts'
+import type { Control } from '../control.ts'
 import { exemptRequests } from '../faults/exempt-requests.ts'
 import type { Faults } from '../faults/faults.ts'
 
 export interface DashboardTarget {
   readonly access: AccessControl
   readonly cluster: { readonly enabled: boolean }
+  readonly controllers: readonly string[]
+  readonly control: Pick<Control, 'dropWatches'>
+  readonly openWatches: number
   readonly faults: Pick<Faults, 'active' | 'remove'>
   handle(request: KubeRequest): Promise<KubeResponse>
   /** The changes that a resource's cache has not received, with keys of the form `namespace/name` or `name`. */
   heldChanges(resource: string): readonly HeldChange[]
+  /** The number of open client watches of a resource. */
+  watchesOf(resource: string): number
 }
 
 export interface HeldChange {
@@ -22,7 +31,13 @@ export interface HeldChange {
 }
 
 export interface DashboardInfo {
+  /** Differs after the server's process has restarted. */
+  readonly serverId: string
   readonly hasCluster: boolean
+  readonly hasNamespaceController: boolean
+  readonly hasGarbageCollector: boolean
+  /** Whether the API refuses a client without credentials, or leaves it to an authorizer as `system:anonymous`. */
+  readonly needsCredentials: boolean
   /** Whether the API treats the browser as `system:anonymous`. */
   readonly isAnonymous: boolean
 }
@@ -32,6 +47,8 @@ export type Difference = 'created' | 'changed' | 'deleted'
 
 const FORWARD = /^(admin|sample)(\/.*)$/s
 const REMOVE_FAULT = /^faults\/(\d+)\/remove$/
+
+const serverIds = new WeakMap<DashboardTarget, string>()
 
 /**
  * Serves a dashboard route, or returns `undefined` if the route is unknown. This function does not check access, so the
@@ -56,6 +73,7 @@ export async function respondDashboard(
     server.faults.remove(Number(faultId))
     return json(server.faults.active())
   }
+  if (route === 'dropWatches' && request.method === 'POST') return dropWatches(server, request)
   if (request.method !== 'GET') return undefined
   if (route === 'faults') return json(server.faults.active())
   if (route === 'info') return json(await infoOf(server, request))
@@ -64,14 +82,39 @@ export async function respondDashboard(
   return json(resources.map((resource) => differencesOf(server.heldChanges(resource))))
 }
 
-async function infoOf({ access, cluster }: DashboardTarget, request: KubeRequest): Promise<DashboardInfo> {
-  const info = { hasCluster: cluster.enabled, isAnonymous: false }
+/** Like the public route, but returns the number of watches. */
+function dropWatches(server: DashboardTarget, request: KubeRequest): KubeResponse {
   try {
-    const { username } = await access.authenticator.authenticateRequest(request, new WarningRecorder())
-    return { ...info, isAnonymous: username === 'system:anonymous' }
+    const given = new Arguments(request)
+    const { resource } = given.filter()
+    const count = resource === undefined ? server.openWatches : server.watchesOf(resource)
+    server.control.dropWatches({ ...given.filter(), clean: given.flag('clean'), expired: given.flag('expired') })
+    return json(count)
+  } catch (error) {
+    return json({ message: messageOf(error) }, 400)
+  }
+}
+
+async function infoOf(server: DashboardTarget, request: KubeRequest): Promise<DashboardInfo> {
+  const { access, cluster, controllers } = server
+  const isAnonymous = await isAnonymousRequest(access, request)
+  return {
+    serverId: serverIds.getOrInsertComputed(server, () => Math.random().toString(36).slice(2)),
+    hasCluster: cluster.enabled,
+    hasNamespaceController: cluster.enabled || controllers.includes('namespace'),
+    hasGarbageCollector: controllers.includes('garbagecollector'),
+    needsCredentials: access.authenticator.requiresCredentials || (isAnonymous && access.authorizer !== alwaysAllow),
+    isAnonymous,
+  }
+}
+
+async function isAnonymousRequest({ authenticator }: AccessControl, request: KubeRequest): Promise<boolean> {
+  try {
+    const { username } = await authenticator.authenticateRequest(request, new WarningRecorder())
+    return username === 'system:anonymous'
   } catch {
     // Ignore the authentication failure here. The page shows the error when its own API requests are rejected.
-    return info
+    return false
   }
 }
 
@@ -86,7 +129,7 @@ function differencesOf(changes: readonly HeldChange[]): (readonly [key: string, 
     .map(([key, { isCached, isStored }]) => [key, isCached ? (isStored ? 'changed' : 'deleted') : 'created'])
 }
 
-function json(value: unknown): KubeResponse {
+function json(value: unknown, status = 200): KubeResponse {
   const headers = { 'content-type': 'application/json', 'cache-control': 'no-store' }
-  return { status: 200, headers, body: new TextEncoder().encode(JSON.stringify(value)) }
+  return { status, headers, body: new TextEncoder().encode(JSON.stringify(value)) }
 }

@@ -85,8 +85,13 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
       const headers = { 'content-type': 'application/jsonl', 'cache-control': 'no-store' }
       // A host uses `webSocket` only if the request is a handshake.
       const [protocol] = offeredProtocols(request.headers)
-      const webSocket = { protocol, messageType: 'text', receive: () => {} } as const
-      return { status: 200, headers, body: streamEvents(server), webSocket }
+      const body = streamEvents(server)
+      return {
+        status: 200,
+        headers,
+        body,
+        webSocket: { protocol, messageType: 'text', receive: (data) => body.receive(data) },
+      }
     }
     const operation = Object.hasOwn(operations, name) ? operations[name]! : undefined
     if (operation === undefined) return text(404, `no such control operation: ${name}`)

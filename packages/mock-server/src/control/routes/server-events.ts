@@ -59,6 +59,8 @@ export class ServerEventStream implements BodyStream {
   readonly #unfinished = new Map<JournalEntry, Phase>()
   #isFull = false
   #isClosed = false
+  #sent = 0
+  #acknowledged = 0
 
   /** @param onClose called when the stream ends */
   constructor(sources: ServerEventSources, onClose: (stream: ServerEventStream) => void) {
@@ -73,6 +75,14 @@ export class ServerEventStream implements BodyStream {
 
   drain(): void {
     this.#isFull = false
+  }
+
+  /**
+   * Receives a WebSocket message. Once the reader has sent `ack` for an event, each event waits until all earlier ones are
+   * acknowledged. The dashboard needs that, because a browser buffers megabytes for a busy page.
+   */
+  receive(message: Uint8Array): void {
+    if (new TextDecoder().decode(message) === 'ack') this.#acknowledged++
   }
 
   cancel(): void {
@@ -91,11 +101,13 @@ export class ServerEventStream implements BodyStream {
 
   async #poll(): Promise<void> {
     try {
-      // Skip this poll while the reader's buffer is full. The next event covers the skipped changes, except for entries
+      // Skip this poll while the reader is behind. The next event covers the skipped changes, except for entries
       // that the journal has dropped in the meantime.
-      const event = this.#isFull ? undefined : await this.#nextEvent()
+      const isBehind = this.#isFull || (this.#acknowledged > 0 && this.#acknowledged < this.#sent)
+      const event = isBehind ? undefined : await this.#nextEvent()
       if (this.#isClosed) return
       if (event !== undefined) {
+        this.#sent++
         this.#isFull = !this.#sink!.write(encoder.encode(`${JSON.stringify(event)}\n`))
       }
       this.#timer = this.#sources.clock.setTimeout(() => void this.#poll(), PERIOD_MS)
