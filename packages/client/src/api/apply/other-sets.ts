@@ -4,13 +4,13 @@ import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { KubeError, badRequest } from '../kube-error.ts'
 import { type ApplySet, PART_OF } from './apply-set.ts'
-import { describeObject, groupKindOf, isNeverPruned } from './identity.ts'
+import { describeObject, groupKindOf } from './identity.ts'
+import { isAlwaysKept } from './keep-reasons.ts'
 import { applyEntry, fieldsOf, managedFieldsOf, removeFields } from '../resource/managed-fields.ts'
 import { type ManifestContext, unlessDown, withResourceOf } from './manifest-context.ts'
 import { withMetadata } from './manifests.ts'
 import type { ResolvedManifest } from './namespaces.ts'
 import { type FieldOptions, entriesToTake } from './take-over.ts'
-import { keepMarkerOf } from './tool-annotations.ts'
 
 /**
  * Throws if the input has a member of another set, unless pruning would keep it. Sends one list request for each kind and
@@ -24,10 +24,8 @@ export async function checkOtherSets(
   set: ApplySet,
   fields: FieldOptions,
 ): Promise<Map<number, unknown>> {
-  const isKept = (object: KubeObject): boolean =>
-    isNeverPruned(object) || !!keepMarkerOf(object) || !!set.foreignOwnerOf(object)
   const unchecked = new Map<number, unknown>()
-  for (const group of byCollection(set.resolved.filter(({ object }) => !isKept(object)))) {
+  for (const group of byCollection(set.resolved.filter(({ object }) => !isAlwaysKept(object, set)))) {
     const names = new Set(group.map(({ object }) => object.metadata!.name))
     const listed = await listOtherMembers(context, group[0]!, set.id).catch((error: unknown) => {
       context.signal?.throwIfAborted()
@@ -38,7 +36,9 @@ export async function checkOtherSets(
     })
     const taken = listed.find(
       (stored) =>
-        names.has(stored.metadata!.name) && set.isLabeledByApply(stored) && !isKept(withoutOwnFields(stored, fields)),
+        names.has(stored.metadata!.name) &&
+        set.isLabeledByApply(stored) &&
+        !isAlwaysKept(withoutOwnFields(stored, fields), set),
     )
     if (!taken) continue
     throw badRequest(

@@ -3,7 +3,7 @@ import { containerNames } from '../default-container.ts'
 import type { DaemonSet, Deployment, Job, Pod } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { hasFinished, isUnstarted } from '../status/container-status.ts'
-import { hasJobFinished } from '../status/final-state.ts'
+import { jobEndOf } from '../../api/job-end.ts'
 import { conditionOf } from '../status/object-state.ts'
 import type { Workload } from '../status/cause/current-pods.ts'
 
@@ -38,5 +38,5 @@ export function isWaiting(pod: Pod, container: string | undefined): boolean {
 
 export function wantsPods(object: KubeObject): boolean {
   const count = (object as Deployment).spec?.replicas ?? (object as DaemonSet).status?.desiredNumberScheduled
-  return count !== 0 && !(object as Job).spec?.suspend && !hasJobFinished(object) && !hasFinished(object as Pod)
+  return count !== 0 && !(object as Job).spec?.suspend && !jobEndOf(object) && !hasFinished(object as Pod)
 }

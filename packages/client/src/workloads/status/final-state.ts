@@ -5,7 +5,8 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { findCause, isPods } from './cause/find-cause.ts'
-import { describeState, hasCondition } from './object-state.ts'
+import { jobEndOf } from '../../api/job-end.ts'
+import { describeState } from './object-state.ts'
 
 /** The conditions that Kubernetes itself sets. Custom conditions can still change after an object has finished. */
 const POD_CONDITIONS = /^(Ready|ContainersReady|Initialized|PodReadyToStartContainers|PodScheduled)$/i
@@ -17,15 +18,11 @@ export function isFinal(resource: ResourceClient, object: KubeObject, type: stri
   // A terminating object or a StatefulSet's pod is likely to be recreated under the same name.
   if (deletionTimestamp || ownerReferences?.some(({ kind }) => kind === 'StatefulSet')) return false
   if (isPods(resource)) return POD_CONDITIONS.test(type) && hasFinished(object as Pod)
-  return isJobs(resource) && JOB_CONDITIONS.test(type) && hasJobFinished(object)
+  return isJobs(resource) && JOB_CONDITIONS.test(type) && !!jobEndOf(object)
 }
 
 export function isJobs({ apiVersion, name }: ResourceClient): boolean {
   return apiVersion === 'batch/v1' && name === 'jobs'
-}
-
-export function hasJobFinished(job: KubeObject): boolean {
-  return hasCondition(job, 'Complete', 'True') || hasCondition(job, 'Failed', 'True')
 }
 
 /** Describes how a pod or Job ended, and suggests a wait function that handles this outcome. Never rejects. */

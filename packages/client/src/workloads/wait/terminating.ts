@@ -1,7 +1,8 @@
 // A terminating object keeps its last status. If a program reuses the name, its wait must not succeed on the old object.
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { hasJobFinished, isJobs } from '../status/final-state.ts'
+import { isJobs } from '../status/final-state.ts'
+import { jobEndOf } from '../../api/job-end.ts'
 import { conditionOf } from '../status/object-state.ts'
 
 const READINESS = /^(Ready|ContainersReady|Available)$/i
@@ -9,7 +10,7 @@ const REMOVAL = /Delet|Terminat|DisruptionTarget/i
 
 /** Whether a condition is only left over from before the object's deletion. A finished Job's result stays valid. */
 export function isLeftOver(resource: ResourceClient, object: KubeObject, type: string, status: string): boolean {
-  if (!object.metadata?.deletionTimestamp || (isJobs(resource) && hasJobFinished(object))) return false
+  if (!object.metadata?.deletionTimestamp || (isJobs(resource) && jobEndOf(object))) return false
   return !belongsToDeletion(object, type, status)
 }
 

@@ -18,7 +18,7 @@ export interface DiagnosisOptions<T> {
   describeState?(object: T): string
   /** Whether pods and Events can explain a timeout. Default true. */
   readonly explainsTimeout?: boolean
-  readonly history?: FailureHistory
+  readonly history?: FailureHistory | undefined
 }
 
 /** Writes the message of a failed wait: the object's last state, and the cause in its pods and Events. */

@@ -2,7 +2,8 @@
 import { isRealExit, isSidecar } from '../container-status.ts'
 import { describeExit, quote } from '../pod-problem.ts'
 import type { ContainerStateTerminated, Job, Pod } from '../../../api/types/objects.generated.ts'
-import { conditionsOf, creationTimeOf } from './current-pods.ts'
+import { jobEndOf } from '../../../api/job-end.ts'
+import { creationTimeOf } from './current-pods.ts'
 import type { Evidence } from './evidence.ts'
 import { type Finding, eventsOf, finding } from './warning-events.ts'
 
@@ -62,15 +63,14 @@ export function deletedPodOf(evidence: Evidence): string | undefined {
   const events = eventsOf(evidence.events, { uid: object.metadata!.uid! })
   const nameIn = (reason: string): string | undefined =>
     / pod: (\S+)$/.exec(events.find((event) => event.reason === reason)?.message ?? '')?.[1]
-  const created = conditionsOf(object).some(({ type }) => type === 'Failed') ? nameIn('SuccessfulCreate') : undefined
+  const created = jobEndOf(object)?.type === 'Failed' ? nameIn('SuccessfulCreate') : undefined
   return findFailure(evidence)?.failure.pod ?? nameIn('SuccessfulDelete') ?? created
 }
 
 /** Finds why a Job failed, from its condition or its pods. Returns `undefined` if it has not, or the cause is unknown. */
 function findFailure({ resource, object, pods: existing = [], removedPods = [] }: Evidence): PodFailure | undefined {
-  const conditions = resource === 'jobs' ? conditionsOf(object) : []
-  const condition = conditions.find(({ type, status }) => type === 'Failed' && status === 'True')
-  if (!condition) return undefined
+  const condition = jobEndOf(object)
+  if (resource !== 'jobs' || condition?.type !== 'Failed') return undefined
   const pods = [...existing, ...removedPods]
   const newestFirst = pods.toReversed().sort((a, b) => creationTimeOf(b) - creationTimeOf(a))
   // The deadline ended this Job, so do not report an earlier pod failure as the cause.

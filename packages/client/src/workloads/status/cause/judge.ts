@@ -1,6 +1,6 @@
 // Turns evidence into a verdict. It is pure: it sends no request, reads no clock and remembers nothing.
 import type { Deployment, Event, PersistentVolumeClaim, Pod } from '../../../api/types/objects.generated.ts'
-import { containerStatusesOf } from '../object-state.ts'
+import { conditionOf, containerStatusesOf } from '../object-state.ts'
 import { isIdle, podProblem, quote } from '../pod-problem.ts'
 import { type PodOwner, conditionsOf, creationTimeOf, podOwnerOf } from './current-pods.ts'
 import type { Evidence } from './evidence.ts'
@@ -93,7 +93,7 @@ function recentEvents(owner: PodOwner, { pods = [], events }: Evidence): Event[]
   // Skip the Events before the newest pod, because creating a pod has since succeeded. Also skip the Event that repeats a
   // Job's Failed condition, because the error message already has that condition.
   const lastCreation = Math.max(0, ...pods.filter(owner.isCurrent).map(creationTimeOf))
-  const failed = conditionsOf(owner.object).find(({ type }) => type === 'Failed')
+  const failed = conditionOf(owner.object, 'Failed')
   const own = eventsOf(events, { uid: owner.object.metadata!.uid! })
   return own.filter((event) => timeOf(event) >= lastCreation && event.reason !== failed?.reason)
 }
