@@ -74,3 +74,26 @@ it.each([
   expect(await cluster.wait()).toHaveLength(1)
   expect(cluster.warnings).toEqual(texts)
 })
+
+it.each(['example.com', 'gateway.networking.k8s.io'])(
+  'names a route of %s that is refused while another object is pending',
+  async (group) => {
+    const { kube, run, clock } = await startSimulatedCluster()
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+    const routes = crd('Route', { group, versions: [{ name: 'v1', storage: true, schema }] })
+    const annotations = { 'api-approved.kubernetes.io': 'unapproved' }
+    const route = { apiVersion: `${group}/v1`, kind: 'Route', metadata: { name: 'web' } }
+    const pending = { ...database, status: { phase: 'Creating' } }
+    const crds = [
+      { ...routes, metadata: { name: `routes.${group}`, annotations } },
+      crd('Database', { versions: [{ name: 'v1', storage: true, schema }] }),
+    ]
+    await run(kube.apply([...crds, route, pending], { fieldManager: 'deploy' }))
+    const status = { parents: [{ conditions: [{ type: 'Accepted', status: 'False', reason: 'NotAllowed' }] }] }
+    clock.setTimeout(() => void kube.resource(route.apiVersion, 'routes').in('default').patch('web', { status }), 500)
+
+    await expect(run(waitForManifests(kube, [pending, route], { timeoutMs: 1500 }))).rejects.toThrow(
+      /Also waiting for .*web.*Accepted=False: NotAllowed/,
+    )
+  },
+)
