@@ -28,7 +28,9 @@ export class AdminToken {
 
   /** @param problem precedes the question */
   ask(problem = ''): void {
-    const token = prompt(`${problem}Enter an admin token, such as the one in the server's kubeconfig:`)?.trim()
+    const token = prompt(
+      `${problem}Enter an admin token, from the server's kubeconfig or with the group system:masters in its token file:`,
+    )?.trim()
     // Headers throws on most other characters, which would fail every later request.
     if (token && !/^[ -~]*$/.test(token)) return this.ask('A token has only ASCII characters. ')
     this.#value = token ?? ''

@@ -18,7 +18,7 @@ export function App(): JSX.Element {
       <main>
         {failure !== undefined && page.live.state.value === undefined && (
           <p class="notice" role="alert">
-            {failure}
+            {page.cluster.token?.isSignedOut.value ? 'This server needs an admin token.' : failure}
           </p>
         )}
         {open && <Panels panels={panels} open={open} />}

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { POLL, setUpBrowser } from './dashboard.ts'
 import { workload } from './demo-workloads.ts'
-import { openObjects } from './editing.ts'
+import { openObjects, WIDGETS } from './editing.ts'
 
 const hasBrowser = await setUpBrowser()
 
@@ -25,6 +25,11 @@ const CASES: readonly (readonly [object, object, string])[] = [
     {},
     { resources: { requests: { 'example.com/gpu': 'one' } } },
     `"${APP}.resources.requests.example.com/gpu" must be a quantity`,
+  ],
+  [
+    { selector: { matchLabels: { app: 'web', capacity: 'spot' } } },
+    { resources: { limits: { memory: '512MB' } } },
+    `"${APP}.resources.limits.memory" must be a quantity`,
   ],
   [{}, env(8080), `"${APP}.env[PORT].value" must be a string, so quote it in YAML.`],
   [{}, env(true), `"${APP}.env[PORT].value" must be a string, so quote it in YAML.`],
@@ -54,5 +59,23 @@ describe.skipIf(!hasBrowser)('a value that the server cannot decode', () => {
 
       await expect.poll(() => outcome.textContent(), POLL).toContain(message)
     }
+  })
+
+  it.each([
+    [
+      'apiVersion: example.com/v1, kind: Widget, metadata: { name: a, labels: { v: 1 } }',
+      '"metadata.labels.v" must be a string',
+    ],
+    [
+      'apiVersion: v1, kind: LimitRange, metadata: { name: a }, spec: { limits: [{ type: Pod, max: { memory: 1GB } }] }',
+      '"spec.limits[0].max.memory" must be a quantity',
+    ],
+  ])('is named in { %s }', async (fields, message) => {
+    const { button, paste, outcome } = await openObjects([WIDGETS], 'configmaps')
+    await button('New').click()
+    await paste(`{ ${fields} }`)
+    await button('Create').click()
+
+    await expect.poll(() => outcome.textContent(), POLL).toContain(message)
   })
 })

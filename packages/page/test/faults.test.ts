@@ -241,6 +241,7 @@ describe.skipIf(!hasBrowser)('what a form reports', () => {
 
   it.each([
     ['pods', '', 'No open watch matched.'],
+    ['events', '', 'No open watch matched. That covers both API groups of Events, which share their storage.'],
     ['configmaps', 'clean', '1 watch dropped.'],
     ['', '', '3 watches dropped.'],
     ['secrets', 'expired', '2 watches dropped. A new watch from an earlier version gets 410.'],

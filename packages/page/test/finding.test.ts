@@ -44,6 +44,7 @@ describe.skipIf(!hasBrowser)('a filter', () => {
       'app=web': ['one', 'three'],
       'app in (web, web-2), !tier': ['three', 'two'],
       'tier = A': ['one'],
+      'app=web, ! tier': ['three'],
       'app,app!=web': ['two'],
       'thr app=web': ['three'],
       'app in (web, web-2) tw': ['two'],

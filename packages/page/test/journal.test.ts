@@ -325,3 +325,18 @@ describe.skipIf(!hasBrowser)('the source of a watch', () => {
       .toEqual(['storage', 'storage', 'cache'])
   })
 })
+
+describe.skipIf(!hasBrowser)('a dropped watch', () => {
+  it('is tagged only if its connection broke', async () => {
+    const { url, server } = await startServer()
+    for (const path of [SECRETS, '/api/v1/pods']) await server.fetch(`${path}?watch=true`)
+    server.control.dropWatches({ resource: 'pods', clean: true })
+    server.control.dropWatches({ resource: 'secrets' })
+    const { page } = await openDashboard(url, { hash: 'journal' })
+    await page.getByLabel('Filter requests').fill('lost')
+
+    await expect
+      .poll(() => page.locator('.grid .url').allTextContents(), POLL)
+      .toEqual([`${SECRETS}?watch=true connection lost`])
+  })
+})

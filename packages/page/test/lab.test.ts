@@ -463,6 +463,14 @@ describe.skipIf(!hasBrowser)('the order of steps on a busy machine', () => {
     expect(await loggedLines(lab.page, PLAIN)).toEqual(['found []'])
   })
 
+  it('does not hold a thaw that other controls follow', async () => {
+    const code = "await (await fetch(maps + '?watch=true')).text(); console.log('done')"
+    const lab = await openLab(labLink('controller/fetch', { code, meanwhile: '0.2 thaw\n1 dropWatches?clean=true' }))
+    await run(lab)
+
+    expect(await loggedLines(lab.page, PLAIN)).toEqual(['done'])
+  })
+
   it('does not hold a thaw that the code waits for', async () => {
     const lab = await openLab(labLink('controller/fetch', { code: "await until(1); console.log('done')" }))
     await run(lab)

@@ -113,7 +113,7 @@ export function Faults(): JSX.Element {
         onApply={({ ending, resource }) =>
           submit(async () => {
             const options = { clean: ending === 'clean', expired: ending === 'expired', resource }
-            return dropOutcome(await cluster.control<number>('dashboard/dropWatches', options), options.expired)
+            return dropOutcome(await cluster.control<number>('dashboard/dropWatches', options), options)
           })
         }
       >

@@ -1,4 +1,5 @@
 import { isSameMatch, type ActiveFault } from '../dashboard-routes.ts'
+import { isEvents } from '../objects/resources.ts'
 
 /** The fields of a form that select requests. */
 export type Match = Readonly<Record<string, string>>
@@ -39,9 +40,13 @@ export function throttleOutcome(match: Match): Outcome {
   }
 }
 
-export function dropOutcome(count: number, hasExpired: boolean): Outcome {
+export function dropOutcome(
+  count: number,
+  { expired, resource = '' }: { readonly expired: boolean; readonly resource: string | undefined },
+): Outcome {
   const dropped = count === 0 ? 'No open watch matched.' : `${count === 1 ? '1 watch' : `${count} watches`} dropped.`
-  return () => (hasExpired ? `${dropped} A new watch from an earlier version gets 410.` : dropped)
+  const scope = isEvents({ name: resource }) ? ' That covers both API groups of Events, which share their storage.' : ''
+  return () => dropped + scope + (expired ? ' A new watch from an earlier version gets 410.' : '')
 }
 
 type EffectField = 'status' | 'latencyMs' | 'concurrency'

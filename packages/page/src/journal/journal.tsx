@@ -127,14 +127,14 @@ function Url({ entry }: { readonly entry: ReportedEntry }): JSX.Element {
 }
 
 /** The facts that a request's status does not show. */
-function tagsOf({ details: { isInjected, isAbandoned, isOpen, watchError } }: ReportedEntry): string[] {
-  const tags = [isInjected && 'injected', isAbandoned && 'abandoned', isOpen && 'open']
+function tagsOf({ details: { isInjected, isAbandoned, isOpen, isBroken, watchError } }: ReportedEntry): string[] {
+  const tags = [isInjected && 'injected', isAbandoned && 'abandoned', isOpen && 'open', isBroken && 'connection lost']
   return [...tags, watchError && `ERROR ${watchError.code}`].filter((tag) => typeof tag === 'string')
 }
 
 /** Reads a number such as 500 as a status, which a watch reports in its ERROR event. Other numbers are ordinary words. */
 function statusTest(term: string): ((entry: ReportedEntry) => boolean) | undefined {
-  if (!/^[1-5]\d\d$/.test(term)) return undefined
+  if (!/^(101|[2-5]\d\d)$/.test(term)) return undefined
   return (entry) => statusOf(entry) === Number(term) || entry.details.watchError?.code === Number(term)
 }
 

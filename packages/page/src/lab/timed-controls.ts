@@ -58,7 +58,7 @@ export class TimedControls {
       ended.addEventListener('abort', () => isAwaited.resolve())
       last = last.then(async () => {
         await clock.reach(step.at)
-        const freeze = this.#thawsNothing(step) ? recorder.comingFreeze : undefined
+        const freeze = this.#isLoneThaw(step) ? recorder.comingFreeze : undefined
         // The schedule's freeze would then last forever, so count from it instead. Code that waits for the thaw cannot
         // send that request.
         if (freeze) await Promise.race([freeze.then(() => clock.reach(clock.now() + step.at)), isAwaited.promise])
@@ -78,9 +78,10 @@ export class TimedControls {
     return { until, done: last }
   }
 
-  #thawsNothing(step: Step): boolean {
-    const earlier = [...this.#initial, ...this.#later.slice(0, this.#later.indexOf(step))]
-    return step.operation.startsWith('thaw') && !earlier.some(({ operation }) => operation.startsWith('freeze'))
+  /** Whether a step is the last one, and a thaw that no control's freeze precedes. Postponing it then delays no other. */
+  #isLoneThaw(step: Step): boolean {
+    const hasFreeze = [...this.#initial, ...this.#later].some(({ operation }) => operation.startsWith('freeze'))
+    return step === this.#later.at(-1) && step.operation.startsWith('thaw') && !hasFreeze
   }
 
   async #run({ line, operation, isReplica }: Step): Promise<void> {

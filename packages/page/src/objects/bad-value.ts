@@ -4,8 +4,12 @@ import { parseQuantity, type KubeObject } from '@freshread/client'
 const WRONG_TYPE = /cannot unmarshal (\w+)(?: \S+)? into Go struct field \w*\.(\S+) of type (\S+)/
 const BAD_QUANTITY = /quantities must match|unable to parse (quantity's suffix|numeric part of quantity)/
 /** The fields that are quantities, or maps of them. */
-const QUANTITY_FIELDS =
-  /(^|\.)(limits|requests|hard|capacity|overhead|default|defaultRequest|min|max|maxLimitRequestRatio|sizeLimit|divisor|averageValue|target\.value)$/
+const QUANTITY_FIELDS = [
+  /\.resources\.(limits|requests)$/,
+  /\.(emptyDir\.sizeLimit|resourceFieldRef\.divisor|target\.(averageValue|value))$/,
+  /(^|\.)spec\.(hard|capacity|overhead|limits\.(default|defaultRequest|min|max|maxLimitRequestRatio))$/,
+  /^(overhead\.podFixed|status\.(capacity|allocatable|hard|used))$/,
+]
 
 /** What a value must be, by the JSON type that was sent and the Go type that the server expected. */
 const REMEDIES: readonly (readonly [types: RegExp, remedy: string])[] = [
@@ -26,7 +30,9 @@ interface Field {
 /** Names the value that a message is about, and says how to correct it in YAML. Returns `undefined` for other messages. */
 export function explainBadValue(message: string, sent: () => KubeObject | undefined): string | undefined {
   if (BAD_QUANTITY.test(message)) {
-    const bad = fieldsOf(sent()).find((field) => isWithin(field, QUANTITY_FIELDS) && isBadQuantity(field.value))
+    const bad = fieldsOf(sent()).find(
+      (field) => QUANTITY_FIELDS.some((path) => isWithin(field, path)) && isBadQuantity(field.value),
+    )
     return (
       bad && `"${bad.label}" must be a quantity, such as 500m, 512Mi or 1G, but it is ${JSON.stringify(bad.value)}.`
     )
@@ -35,7 +41,8 @@ export function explainBadValue(message: string, sent: () => KubeObject | undefi
   if (goPath === undefined) return undefined
   // Go also names the structs that are embedded without a key.
   const keys = goPath.split('.').filter((key) => /^[a-z]/.test(key))
-  const path = new RegExp(`^${RegExp.escape(keys.join('.'))}$`)
+  // For a custom resource, the server decodes only the metadata.
+  const path = new RegExp(`^(metadata\\.)?${RegExp.escape(keys.join('.'))}$`)
   const remedy = REMEDIES.find(([pattern]) => pattern.test(`${given} ${expected}`))?.[1]
   const bad = remedy && fieldsOf(sent()).find((field) => isWithin(field, path) && jsonTypeOf(field.value) === given)
   return bad ? `"${bad.label}" must be ${remedy}.` : undefined

@@ -4,7 +4,7 @@ import { parseLabelSelector, type Labels } from '../../../client/src/api/values/
 export type Syntax<Item> = (term: string) => ((item: Item) => boolean) | undefined
 
 /** A word, or a label selector with the spaces around its operators and in its sets. */
-const TERM = /(?:\s+(?:not)?in\s*\([^)]*\)|\s*(?:[!=]?=|[<>,])\s*|\S)+/g
+const TERM = /(?:\s+(?:not)?in\s*\([^)]*\)|\s*(?:[!=]?=|[<>,])\s*|!\s*|\S)+/g
 /** A key alone is a valid selector too, but the user means it as a word. */
 const HAS_OPERATOR = /[=!(<>]/
 

@@ -24,6 +24,7 @@ export function trackDelivery(details: EntryDetails, { signal }: KubeRequest, re
           sink.end()
         },
         fail(error) {
+          details.isBroken = true
           close()
           sink.fail(error)
         },

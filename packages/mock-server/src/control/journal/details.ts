@@ -22,6 +22,8 @@ export interface EntryDetails {
   isAbandoned?: boolean
   /** Whether a watch, a followed log or a WebSocket is still open. Undefined for any other response. */
   isOpen?: boolean
+  /** True if the server has broken the connection of such a stream. */
+  isBroken?: boolean
   /** The Status of the ERROR event that ended a watch. */
   watchError?: Status | undefined
   /** The response's `Retry-After` header. */
