@@ -53,3 +53,21 @@ it('runs only the default on real time', () => {
   expect(clockOf({})).toBe(realClock)
   expect(clockOf(SET)).not.toBe(realClock)
 })
+
+it.each<[string, object, object, string]>([
+  ['the default covers only the headers of a list that the caller could stream', {}, {}, 'headers'],
+  ['the default covers a list that the library buffers', { buffers: 'all' }, {}, 'attempt'],
+  ['the default does not make the call buffer a list', { buffers: 'lists' }, {}, 'attempt'],
+  ["the session's value makes the call buffer a list", { buffers: 'lists' }, SET, 'body'],
+  ["the session's value leaves a list to a library that cannot buffer it", {}, SET, 'attempt'],
+  ['kube.fetch buffers a list', { buffers: 'lists', caller: 'raw' }, {}, 'body'],
+  [
+    'kube.fetch streams a list with unpin',
+    { buffers: 'lists', caller: 'raw' },
+    { ...SET, fallback: 'unpin' },
+    'attempt',
+  ],
+])('%s', (_, exchange, settings, expected) => {
+  const deadline = resolveDeadline({ replayable: true, ...exchange }, { ...resolveSettings({}), ...settings }, 'brief')
+  expect(deadline.coversList).toBe(expected)
+})

@@ -28,28 +28,55 @@ export function durationOf({ verb, group, version, resource, subresource }: Requ
   return BRIEF_SUBRESOURCE.test(subresource) ? 'brief' : 'open-ended'
 }
 
-type Limits = Pick<OwnExchange<AdapterResponse>, 'client' | 'options' | 'buffers' | 'hasTimeout' | 'replayable'>
+export interface ResolvedDeadline extends CallDeadline {
+  /**
+   * How much of a successful list the deadline covers:
+   * - `body`: all of it, so the call must read the body before it returns the response.
+   * - `headers`: only those. The download may take any time, because the caller could have streamed it.
+   * - `attempt`: whatever the attempt reads anyway.
+   */
+  readonly coversList: 'body' | 'headers' | 'attempt'
+}
+
+type Limits = Pick<
+  OwnExchange<AdapterResponse>,
+  'client' | 'caller' | 'options' | 'buffers' | 'hasTimeout' | 'replayable'
+>
 
 /** The order of the rules is their precedence. */
-export function resolveDeadline(exchange: Limits, settings: Settings, duration: Duration): CallDeadline {
-  const { clock, timeoutMs: setMs } = settings
+export function resolveDeadline(exchange: Limits, settings: Settings, duration: Duration): ResolvedDeadline {
+  const { timeoutMs: setMs } = settings
   const defaultMs = defaultTimeoutMs(settings)
-  const wholeCall = (timeoutMs: number): CallDeadline =>
-    timeoutMs < Infinity ? { timeoutMs, interrupts: 'call', clock } : waitsOnly(timeoutMs)
-  const waitsOnly = (timeoutMs: number): CallDeadline => ({ timeoutMs, interrupts: 'nothing', clock })
+  const deadline = (wanted: CallDeadline['interrupts'], timeoutMs: number): ResolvedDeadline => {
+    const interrupts = timeoutMs < Infinity ? wanted : 'nothing'
+    // A test's fake timers must not end a request that travels in real time.
+    const clock = interrupts === 'attempts' && settings.clock === systemClock ? realClock : settings.clock
+    return { timeoutMs, interrupts, clock, coversList: coverageOfList(exchange, settings, interrupts) }
+  }
 
   // A `KubeClient` has started its own enforcer, which also covers its login and its headers.
-  if (exchange.client) return waitsOnly(setMs ?? defaultMs)
-  if (exchange.options?.timeoutMs !== undefined) return wholeCall(exchange.options.timeoutMs)
-  if (duration === 'foreign') return waitsOnly(defaultMs)
-  if (setMs === Infinity) return waitsOnly(setMs)
+  if (exchange.client) return deadline('nothing', setMs ?? defaultMs)
+  if (exchange.options?.timeoutMs !== undefined) return deadline('call', exchange.options.timeoutMs)
+  if (duration === 'foreign') return deadline('nothing', defaultMs)
+  if (setMs === Infinity) return deadline('nothing', setMs)
   // An outer adapter's session has applied its own limit.
-  if (settings.isNested) return waitsOnly(defaultMs)
+  if (settings.isNested) return deadline('nothing', defaultMs)
   // If the library returns only whole bodies, the limit would end a healthy stream.
   if (setMs !== undefined)
-    return duration === 'stream' && exchange.buffers === 'all' ? waitsOnly(defaultMs) : wholeCall(setMs)
-  if (duration !== 'brief' || exchange.hasTimeout === true || !exchange.replayable || defaultMs === Infinity)
-    return waitsOnly(defaultMs)
-  // A test's fake timers must not end a request that travels in real time.
-  return { timeoutMs: defaultMs, interrupts: 'attempts', clock: clock === systemClock ? realClock : clock }
+    return duration === 'stream' && exchange.buffers === 'all'
+      ? deadline('nothing', defaultMs)
+      : deadline('call', setMs)
+  const isSpared = duration !== 'brief' || exchange.hasTimeout === true || !exchange.replayable
+  return deadline(isSpared ? 'nothing' : 'attempts', defaultMs)
+}
+
+function coverageOfList(
+  { buffers, caller }: Limits,
+  { fallback }: Settings,
+  interrupts: CallDeadline['interrupts'],
+): ResolvedDeadline['coversList'] {
+  if (!buffers) return interrupts === 'attempts' ? 'headers' : 'attempt'
+  // `kube.fetch` runs within its client's deadline. With `unpin`, its caller has asked for a stream.
+  const coversCall = caller === 'raw' ? fallback !== 'unpin' : interrupts === 'call'
+  return buffers === 'lists' && coversCall ? 'body' : 'attempt'
 }
