@@ -1,13 +1,13 @@
 /*
- * Every warning of the client is logged through `logWarning`, which makes it one safe line and limits its rate.
+ * Every warning of the client is logged through `logWarning`, which adds the prefix, makes it one safe line and limits its rate.
  *
- * A warning's kind is a short phrase without untrusted text. Each kind has its own limit, so that a flood of one kind does not
- * hide another.
+ * Each kind of warning has its own limit, so that a flood of one kind does not hide another.
  */
 import { type Clock, monotonicNow, systemClock } from './clock.ts'
 import { logLine } from './log-text.ts'
 import { LruMap } from './lru-map.ts'
 import { stackOf } from './platform.ts'
+import type { WarningKind } from './warning-kind.ts'
 
 export type Warn = (message: string) => void
 
@@ -26,6 +26,7 @@ interface Allowance {
   isLimited: boolean
 }
 
+const PREFIX = 'FreshRead: '
 const BURST = 50
 const REFILL_MS = 60_000
 const MAX_KEYS_PER_KIND = 1000
@@ -47,26 +48,27 @@ const allowances = new WeakMap<Clock, WeakMap<object, Map<string, Allowance>>>()
  *
  * @param error an error whose stack is appended to the message
  */
-export function logWarning(session: WarningSession, kind: string, message: string, error?: unknown): void {
+export function logWarning(session: WarningSession, kind: WarningKind, message: string, error?: unknown): void {
   const allowance = allowanceOf(session, kind)
   const { tokens, omitted, isLimited } = allowance
   if (tokens >= 1) {
     allowance.tokens--
     allowance.omitted = 0
     const count = omitted > 0 ? ` (${omitted} more of this kind omitted)` : ''
-    session.options.warn(logLine(message) + count + framesOf(error))
+    // A server's warning names Kubernetes as its source.
+    session.options.warn(logLine(kind === 'server' ? message : PREFIX + message) + count + framesOf(error))
     return
   }
   allowance.omitted++
   allowance.isLimited = true
-  if (!isLimited) session.options.warn(`FreshRead: too many "${kind}" warnings; omitting all but one per minute`)
+  if (!isLimited) session.options.warn(`${PREFIX}too many "${kind}" warnings; omitting all but one per minute`)
 }
 
 /**
  * Logs `message`, if any, once per key. A service may create a session for each request, so repeats are also suppressed
  * across sessions that have the same `warn` function or are linked by `shareLoggedWarnings`.
  */
-export function warnOnce(session: WarningSession, kind: string, message: string | undefined, key?: string): void {
+export function warnOnce(session: WarningSession, kind: WarningKind, message: string | undefined, key?: string): void {
   if (!message) return
   const scopes = [session.options.warn, originals.get(session) ?? session]
   const areNew = scopes.map((scope) => isNewWarning(scope, kind, key ?? message))
@@ -83,7 +85,7 @@ export function shareLoggedWarnings(session: WarningSession, original: WarningSe
  *
  * @param scope the object, such as a session, within which repeats are detected
  */
-export function isNewWarning(scope: object, kind: string, key = ''): boolean {
+export function isNewWarning(scope: object, kind: WarningKind, key = ''): boolean {
   const kinds = seenKeys.getOrInsertComputed(scope, () => new Map<string, LruMap<true>>())
   const keys = kinds.getOrInsertComputed(kind, () => new LruMap<true>(MAX_KEYS_PER_KIND))
   // Use `JSON.stringify` to force a copy of the shortened key. In V8, a substring keeps the whole original in memory.
@@ -99,7 +101,7 @@ function destinationOf(session: WarningSession, original: WarningSession): objec
   return session.options.warn === warn ? console.warn : original
 }
 
-function allowanceOf(session: WarningSession, kind: string): Allowance {
+function allowanceOf(session: WarningSession, kind: WarningKind): Allowance {
   const original = originals.get(session) ?? session
   const { clock = systemClock } = original.options
   const destinations = allowances.getOrInsertComputed(clock, () => new WeakMap<object, Map<string, Allowance>>())

@@ -95,11 +95,7 @@ export async function portForward(
     localPort = 0,
     address = '127.0.0.1',
     onError = (error: unknown) =>
-      logWarning(
-        resource.client.session,
-        'port forward',
-        `FreshRead: a connection to ${subject} failed: ${messageOf(error)}`,
-      ),
+      logWarning(resource.client.session, 'port forward', `a connection to ${subject} failed: ${messageOf(error)}`),
   } = validateOptions('portForward', options, RULES)
   const resolvePath = (signal: AbortSignal | undefined): Promise<string> =>
     portForwardPath(resource, name, remotePort, { signal, timeoutMs: options.timeoutMs })

@@ -102,7 +102,7 @@ export class Elections {
     const isValid = (): boolean => {
       if (!elector.isLeader && !lost.signal.aborted) {
         const message = `Lease ${name} was not renewed in time; the process was paused, or its event loop blocked`
-        logWarning(this.#kube.session, 'leader election', `FreshRead: ${message}`)
+        logWarning(this.#kube.session, 'leader election', message)
         lost.abort(codedError('ERR_LEADERSHIP_LOST', message))
       }
       return !lost.signal.aborted

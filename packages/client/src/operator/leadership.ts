@@ -39,7 +39,7 @@ export function lead(options: LeadershipOptions): Promise<unknown> {
     logWarning(
       kube.session,
       'leader election',
-      `FreshRead: Lease ${name} is held by ${JSON.stringify(holder)}, whose "shards" option differs; this replica waits until all such replicas have stopped`,
+      `Lease ${name} is held by ${JSON.stringify(holder)}, whose "shards" option differs; this replica waits until all such replicas have stopped`,
     )
   }
   logger?.info({ lease: name, identity }, 'Joining the leader election')

@@ -16,12 +16,7 @@ export function guardLogger(root: Logger, session: WarningSession): Logger {
   let hasFailed = false
   const onFailure = (error: unknown): void => {
     if (!hasFailed)
-      logWarning(
-        fallback,
-        'failed logger',
-        `FreshRead: the logger failed, so entries may be missing: ${messageOf(error)}`,
-        error,
-      )
+      logWarning(fallback, 'failed logger', `the logger failed, so entries may be missing: ${messageOf(error)}`, error)
     hasFailed = true
   }
   const guard = (logger: Logger): Logger => {
@@ -85,8 +80,8 @@ export function controllerLog(controller: string, logger: Logger | undefined): C
         logger.error({ err: error, controller, ...(key && { key }) }, warning ?? `a watch fails: ${messageOf(error)}`)
       } else if (warning && session) {
         // A failure without a key comes from a watch, not from the user's code, so its stack is omitted.
-        if (key) logWarning(session, 'failed reconcile', `FreshRead: ${warning} (controller ${controller})`, error)
-        else logWarning(session, 'controller source', `FreshRead: ${warning}`)
+        if (key) logWarning(session, 'failed reconcile', `${warning} (controller ${controller})`, error)
+        else logWarning(session, 'controller source', warning)
       }
     },
   }
@@ -95,5 +90,5 @@ export function controllerLog(controller: string, logger: Logger | undefined): C
 /** Logs the failure of a function that the user passed as an option. */
 export function logFailure(logger: Logger | undefined, session: WarningSession, message: string, error: unknown): void {
   if (logger) logger.error({ err: error }, message)
-  else logWarning(session, 'failed callback', `FreshRead: ${message}`, error)
+  else logWarning(session, 'failed callback', message, error)
 }

@@ -49,7 +49,7 @@ export class ServingCertificate {
       return hasChanged
     } catch (error) {
       if (!this.#isInvalid) {
-        this.#warn(`FreshRead: the webhooks keep their previous certificate, because ${messageOf(error)}`)
+        this.#warn(`the webhooks keep their previous certificate, because ${messageOf(error)}`)
       }
       this.#isInvalid = true
       return false

@@ -30,16 +30,11 @@ export async function checkStoredVersions(
         signal,
         timeoutMs: TIMEOUT_MS,
       })
-      for (const message of warningsFor(crd, resource))
-        logWarning(kube.session, 'stored version', `FreshRead: ${message}`)
+      for (const message of warningsFor(crd, resource)) logWarning(kube.session, 'stored version', message)
     } catch (error) {
       // Stay silent: permission to read the CRD is optional, and a controller reports a missing CRD itself.
       if (signal.aborted || isRefusal(error) || isNotFound(error)) continue
-      logWarning(
-        kube.session,
-        'stored version',
-        `FreshRead: cannot check the stored versions of ${name}: ${messageOf(error)}`,
-      )
+      logWarning(kube.session, 'stored version', `cannot check the stored versions of ${name}: ${messageOf(error)}`)
     }
   }
 }

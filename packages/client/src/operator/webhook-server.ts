@@ -94,11 +94,7 @@ export class WebhookServer {
     await withDeadline(clock, limits, async (signal) => {
       for (const response of this.#inFlight) await once(response, 'close', { signal })
     }).catch(() =>
-      logWarning(
-        session,
-        'shutdown',
-        `FreshRead: aborting ${this.#inFlight.size} webhook requests after ${limits.timeoutMs} ms`,
-      ),
+      logWarning(session, 'shutdown', `aborting ${this.#inFlight.size} webhook requests after ${limits.timeoutMs} ms`),
     )
     for (const socket of this.#sockets) socket.destroy()
     await closed

@@ -91,11 +91,7 @@ export class Workload {
     await this.#until(drained, term.lost, gracePeriodMs)
     const late = this.#reconciles(shard).map(({ key }) => key)
     if (late.length > 0 && !term.lost.aborted) {
-      logWarning(
-        kube.session,
-        'shutdown',
-        `FreshRead: aborting ${late.join(', ')} after a grace period of ${gracePeriodMs} ms`,
-      )
+      logWarning(kube.session, 'shutdown', `aborting ${late.join(', ')} after a grace period of ${gracePeriodMs} ms`)
     }
     work.abort(new DOMException('This replica no longer reconciles the key', 'AbortError'))
     await this.#until(drained, undefined, ABORT_MS)

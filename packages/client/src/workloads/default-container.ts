@@ -40,7 +40,7 @@ async function defaultContainer(pods: PodResource, name: string, limits: CallLim
     logWarning(
       pods.client.session,
       'default container',
-      `FreshRead: Pod ${name} has no container "${annotated}", which ${ANNOTATION} names; using "${chosen}"`,
+      `Pod ${name} has no container "${annotated}", which ${ANNOTATION} names; using "${chosen}"`,
     )
   }
   return chosen

@@ -1,5 +1,5 @@
-import type { KubeObject } from '../protocol/kube-types.ts'
-import type { Job, JobCondition } from './types/objects.generated.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { Job, JobCondition } from '../types/objects.generated.ts'
 
 /** Returns the condition with which a Job has finished, `Complete` or `Failed`, or `undefined` if it has not. */
 export function jobEndOf(job: KubeObject): JobCondition | undefined {

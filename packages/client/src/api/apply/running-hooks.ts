@@ -1,7 +1,7 @@
 // Finds the Helm hooks that pruning must keep for now. Helm itself deletes hooks with the policy `hook-succeeded` only
 // after their Jobs and Pods have finished.
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { jobEndOf } from '../job-end.ts'
+import { jobEndOf } from './job-end.ts'
 import type { Job, Pod } from '../types/objects.generated.ts'
 import { groupKindOf } from './identity.ts'
 import { referencesOf } from './pod-references.ts'

@@ -31,7 +31,7 @@ export function withApiFields(request: KubeRequest, client: KubeSender): KubeReq
   if (!fields) return request
   const onConflict: OnConflict = (modelName, apiName) => {
     const { session } = client
-    const message = `FreshRead: a write of ${resource} has different values in "${apiName}" and in client-node's "${modelName}". The server reads only "${apiName}"; set that field, and remove "${modelName}"`
+    const message = `a write of ${resource} has different values in "${apiName}" and in client-node's "${modelName}". The server reads only "${apiName}"; set that field, and remove "${modelName}"`
     warnOnce(session, 'client-node model', message, `${clusterKey(client)} ${message}`)
   }
   const converted = Array.isArray(body)

@@ -48,7 +48,7 @@ function warnOfRemovedMessages(client: KubeSender, { method, path }: KubeRequest
   const { session } = client
   const { group = '', resource = path } = parseRequest(method, `http://server${path}`) ?? {}
   const subject = group ? `${resource}.${group}` : resource
-  const message = `FreshRead: the server rejected a condition's empty "message" in ${subject}, so the write was sent again without it; give the condition a message, or allow an empty one in the CRD`
+  const message = `the server rejected a condition's empty "message" in ${subject}, so the write was sent again without it; give the condition a message, or allow an empty one in the CRD`
   warnOnce(session, 'empty message', message, `${clusterKey(client)} empty message of ${subject}`)
 }
 

@@ -24,7 +24,7 @@ export function warnOfIgnoredStatus(
   }
   if (!Object.entries(statusOf(wanted)).some(isIgnored)) return
   const { client, apiVersion, name } = resource
-  const message = `FreshRead: the server ignored the status of ${name} "${after.metadata?.name}"; write it with status.update(), status.patch() or status.apply()`
+  const message = `the server ignored the status of ${name} "${after.metadata?.name}"; write it with status.update(), status.patch() or status.apply()`
   warnOnce(client.session, 'ignored status', message, `${clusterKey(client)} ${apiVersion} ${name}`)
 }
 

@@ -39,7 +39,7 @@ export async function explainMissingSubresource(
   const enable = mayBeCustom ? `add "subresources.${subresource}" to that version of the CRD, or ` : ''
   const problem = `${name} of ${apiVersion} has no ${subresource} subresource; ${enable}use get(), patch() or update() on the object itself`
   const { session } = client
-  warnOnce(session, 'missing subresource', `FreshRead: ${problem}`, `${clusterKey(client)} ${problem}`)
+  warnOnce(session, 'missing subresource', problem, `${clusterKey(client)} ${problem}`)
   const message = `${details?.name ? `${name}/${subresource} "${details.name}"` : `${name}/${subresource}`} not found: ${problem}`
   const explained = new KubeError(error.code, { ...error.status, message }, error.response, error.request)
   explainedErrors.add(explained)

@@ -46,7 +46,7 @@ export class ShardFilter {
     warnOnce(
       client.session,
       'shard selector',
-      `FreshRead: the server ignores "shardSelector" for ${name} (${apiVersion}), so the client downloads every shard and filters the objects itself; enable the feature gate ShardedListAndWatch, which exists from Kubernetes 1.36`,
+      `the server ignores "shardSelector" for ${name} (${apiVersion}), so the client downloads every shard and filters the objects itself; enable the feature gate ShardedListAndWatch, which exists from Kubernetes 1.36`,
       `${cluster} ${resource}`,
     )
   }

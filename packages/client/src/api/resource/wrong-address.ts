@@ -68,7 +68,7 @@ export async function explainAddress(
     lookup,
   )
   if (isCutOff && isNotFound(error)) {
-    const message = `FreshRead: discovery did not respond in time, so a 404 for ${resource} may be about a wrong namespace or plural, and not about the object`
+    const message = `discovery did not respond in time, so a 404 for ${resource} may be about a wrong namespace or plural, and not about the object`
     warnOnce(client.session, 'wrong address', message)
   }
   const found = served?.find(({ name }) => name === resource)
@@ -108,7 +108,7 @@ function explainUnknown(
   if (verb.startsWith('delete')) {
     const { session } = client
     const key = `${clusterKey(client)} delete of ${apiVersion} ${resource}`
-    warnOnce(session, 'nothing deleted', `FreshRead: nothing was deleted. ${remedy}`, key)
+    warnOnce(session, 'nothing deleted', `nothing was deleted. ${remedy}`, key)
   }
   return withRemedy(error, remedy)
 }

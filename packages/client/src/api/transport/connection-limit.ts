@@ -20,7 +20,7 @@ export function trackStream(origin: string, session: WarningSession): () => void
   logWarning(
     session,
     'connection limit',
-    `FreshRead: ${streams.open.size} watches or log streams are open to ${origin}. Over HTTP/1.1, browsers block all further requests at 6. Pass watchTransport: 'websocket' to KubeClient, or serve the API over HTTP/2.`,
+    `${streams.open.size} watches or log streams are open to ${origin}. Over HTTP/1.1, browsers block all further requests at 6. Pass watchTransport: 'websocket' to KubeClient, or serve the API over HTTP/2.`,
   )
   return release
 }

@@ -32,5 +32,5 @@ export function copiesWarning(copies: readonly Watched<KubeObject>[]): string | 
     clients.size > copies.length / 2
       ? 'its client is a new one from kube.with() each time; reuse one client, select the namespace with resource.in(), and pass "session" or "as" to the read'
       : 'its "transform" or "indexes" is a new function each time; define the function once, or keep the view'
-  return `FreshRead: each cache.of() for ${copies[0]!.resource.name} opens another watch, because ${cause}`
+  return `each cache.of() for ${copies[0]!.resource.name} opens another watch, because ${cause}`
 }

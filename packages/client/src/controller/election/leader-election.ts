@@ -210,11 +210,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       if (renewals.signal.aborted) return leading.abort(new Error(message, { cause }))
       renewals.abort(cause)
       leading.abort(codedError('ERR_LEADERSHIP_LOST', message, { cause }))
-      logWarning(
-        { options: this.#environment },
-        'lost Lease',
-        `FreshRead: lost Lease ${this.#options.name}; ${message}`,
-      )
+      logWarning({ options: this.#environment }, 'lost Lease', `lost Lease ${this.#options.name}; ${message}`)
     }
     const removeAbortListener = onAbort(signal, () => leading.abort(signal!.reason))
     const unregisterTerm = registerTerm(() => {
@@ -328,7 +324,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     logWarning(
       { options: this.#environment },
       'Lease request',
-      `FreshRead: a request for Lease ${this.#options.name} failed: ${messageOf(error)}`,
+      `a request for Lease ${this.#options.name} failed: ${messageOf(error)}`,
     )
   }
 }

@@ -119,7 +119,7 @@ export class RunningSource {
           logWarning(
             session,
             'controller source',
-            `FreshRead: a Controller is delayed because its wait for ${resource.name} (${resource.apiVersion}) keeps failing: ${messageOf(error)}`,
+            `a Controller is delayed because its wait for ${resource.name} (${resource.apiVersion}) keeps failing: ${messageOf(error)}`,
           )
         }
         await backoff.wait(error, signal).catch(() => {})

@@ -101,7 +101,7 @@ function warnOfUnsetFields(
   logWarning(
     CONSOLE,
     'unchecked field',
-    `FreshRead: ${OWNER}: no example of ${kind} sets ${fields.slice(0, MAX_NAMED_FIELDS).join(', ')}${rest}, so a loss ` +
+    `${OWNER}: no example of ${kind} sets ${fields.slice(0, MAX_NAMED_FIELDS).join(', ')}${rest}, so a loss ` +
       'there would go unnoticed. Give each field a value other than its default, or list it in the option "ignoreUnset"',
   )
 }

@@ -37,7 +37,7 @@ export function conversionFor(
     logWarning(
       session,
       `${resource.kind} conversion`,
-      `FreshRead: converting ${resource.kind} ${name}: ${message}. This is logged once.`,
+      `converting ${resource.kind} ${name}: ${message}. This is logged once.`,
     )
   }
   const convert = createConverter(resource, crd, { keepsWrongTypes: false, warn })

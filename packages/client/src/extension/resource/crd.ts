@@ -32,7 +32,7 @@ function warnOfUnconverted({ kind, storage, versions }: ValidResource): void {
     logWarning(
       CONSOLE,
       'unconverted version',
-      `FreshRead: ${kind} ${name} is not served and has no conversion functions, so an object stored as ${name} loses ` +
+      `${kind} ${name} is not served and has no conversion functions, so an object stored as ${name} loses ` +
         `every field that ${storage} lacks. Keep its original schema and functions until migrateStorage() has run, ` +
         'and then remove the version.',
     )

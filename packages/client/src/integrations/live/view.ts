@@ -31,7 +31,7 @@ export function checkView(owner: string, view: AnyView): void {
       logWarning(
         view.resource.client.session,
         'live view',
-        `FreshRead: ${owner} keeps receiving a new "transform" or index function, and each opens another watch. Define it outside the component.`,
+        `${owner} keeps receiving a new "transform" or index function, and each opens another watch. Define it outside the component.`,
       )
     }
   }

@@ -21,7 +21,7 @@ export function claimName(meter: Meter, controller: Controller): () => void {
     warnOnce(
       session,
       'controller name',
-      `FreshRead: attachControllerMetrics has several controllers named "${name}", so one hides the queue depth and workers of the others. Give each Controller its own name with the option "name"`,
+      `attachControllerMetrics has several controllers named "${name}", so one hides the queue depth and workers of the others. Give each Controller its own name with the option "name"`,
     )
   }
   const claim = new WeakRef(controller)

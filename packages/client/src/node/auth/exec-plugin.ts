@@ -55,7 +55,7 @@ export async function execCredential(
     throw codedError('ENOENT', `${plugin} was not found; ${tildeRemedy(program) ?? installRemedy(exec, hasArguments)}`)
   try {
     const status = parseStatus(await runPlugin(path, args.map(String), { env, interactive, ...controls }))
-    return credentialOf(status, (problem) => warn(`FreshRead: ${plugin} returned ${problem}`))
+    return credentialOf(status, (problem) => warn(`${plugin} returned ${problem}`))
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException
     let remedy = 'see what it printed on stderr, or log in again'

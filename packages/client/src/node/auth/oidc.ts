@@ -26,9 +26,7 @@ export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider 
     const marginMs = canRefresh ? EXPIRY_MARGIN_MS : 0
     if (Date.now() >= expiryOf(config) - marginMs) {
       if (!canRefresh) {
-        warn(
-          `FreshRead: user "${user.name}" has no valid id-token and cannot refresh it, so none is sent; log in again`,
-        )
+        warn(`user "${user.name}" has no valid id-token and cannot refresh it, so none is sent; log in again`)
         return {}
       }
       // Inline kubeconfigs have no path, so only the refresh token distinguishes their users.
@@ -53,9 +51,7 @@ async function refresh(user: Entry<User>, config: ProviderConfig, warn: Warn): P
   })
   if (user.isInline) return { ...config, ...tokens }
   await saveProviderConfig(user, tokens).catch((error: unknown) => {
-    warn(
-      `FreshRead: cannot save the new OIDC tokens in ${user.file} (${messageOf(error)}); you may have to log in again`,
-    )
+    warn(`cannot save the new OIDC tokens in ${user.file} (${messageOf(error)}); you may have to log in again`)
   })
   return { ...config, ...tokens }
 }

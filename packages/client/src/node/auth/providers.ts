@@ -58,7 +58,7 @@ function tokenFileProvider(path: string, warn: Warn, fallback?: CredentialProvid
     }
     if (!token && fallback) return { expiresAt, ...(await fallback(ended)) }
     const tokenSource = `"tokenFile" (${path})`
-    if (!token) warn(`FreshRead: ${tokenSource} is empty, so no token is sent; write the token into it`)
+    if (!token) warn(`${tokenSource} is empty, so no token is sent; write the token into it`)
     return { token, tokenSource, expiresAt }
   }
 }
@@ -74,7 +74,7 @@ function pluginFor(context: ResolvedContext, warn: Warn, onStderr?: StderrListen
   }
   if (config?.['tokenFile']) return tokenFileProvider(config['tokenFile'], warn)
   if (name === 'oidc') return oidcProvider(user, warn)
-  if (name) warn(`FreshRead: ignoring the unknown auth-provider "${name}" of user "${user.name}"; use an exec plugin`)
+  if (name) warn(`ignoring the unknown auth-provider "${name}" of user "${user.name}"; use an exec plugin`)
   return undefined
 }
 
@@ -95,7 +95,7 @@ function optionalBesideStaticCredential(
   return (ended) =>
     plugin(ended).catch((error: unknown) => {
       ended.throwIfAborted()
-      warn(`FreshRead: using the kubeconfig's certificate or password. ${messageOf(error)}`)
+      warn(`using the kubeconfig's certificate or password. ${messageOf(error)}`)
       return {}
     })
 }

@@ -80,7 +80,7 @@ export class Container {
 
   /** Reports a problem that did not stop the copy. */
   warn(problem: string): void {
-    logWarning(this.#request.pods.client.session, 'copy', `FreshRead: ${this.#subject} ${problem}`)
+    logWarning(this.#request.pods.client.session, 'copy', `${this.#subject} ${problem}`)
   }
 
   failure(problem: string, options?: ErrorOptions): Error {

@@ -40,7 +40,7 @@ export class PemFiles {
     if (!this.#incomplete.has(path)) {
       this.#incomplete.add(path)
       this.#warn(
-        `FreshRead: the ${field} ${describePath(path)} is unreadable, empty or incomplete; using its previous content until it is restored`,
+        `the ${field} ${describePath(path)} is unreadable, empty or incomplete; using its previous content until it is restored`,
       )
     }
     return previous
@@ -68,7 +68,7 @@ export class PemFiles {
     const isMismatched = isChanged && !isUsable(tls)
     if (isMismatched && !this.#isMismatched) {
       this.#warn(
-        'FreshRead: the new client certificate and key do not work together; they are ignored until both have been replaced',
+        'the new client certificate and key do not work together; they are ignored until both have been replaced',
       )
     }
     this.#isMismatched = isMismatched

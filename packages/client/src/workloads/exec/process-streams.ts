@@ -59,7 +59,7 @@ export function streamProcess(remote: RemoteProcess, options: ExecOptions): Prom
           logWarning(
             pods.client.session,
             'unread output',
-            `FreshRead: the server cannot close stdin (Kubernetes 1.30 can), so ${subject} will not see the end of its input`,
+            `the server cannot close stdin (Kubernetes 1.30 can), so ${subject} will not see the end of its input`,
           )
         }
         writeStdin(socket, stdin, ended.signal).catch(fail)

@@ -34,11 +34,7 @@ export function waitForContainer(
   const path = objectPath(pods, requireNamespace(pods), name)
   let state: string | undefined
   const warn = (error: unknown): void =>
-    logWarning(
-      client.session,
-      'wait',
-      `FreshRead: the wait for ${subject} to start keeps retrying: ${messageOf(error)}`,
-    )
+    logWarning(client.session, 'wait', `the wait for ${subject} to start keeps retrying: ${messageOf(error)}`)
   const poll = async (signal: AbortSignal | undefined, ended: AbortSignal): Promise<void> => {
     for (let polls = 0; ; polls++) {
       const rules = polls === 0 ? { forMs: timeOfWait(client, limits.timeoutMs) } : { ...ENDLESS, wasAllowed: true }

@@ -89,7 +89,7 @@ class LogEndCheck {
       return logWarning(
         this.#pods.client.session,
         'incomplete log',
-        `FreshRead: the log of ${this.#subject} is empty because it had not started; pass { waitForStart: true }`,
+        `the log of ${this.#subject} is empty because it had not started; pass { waitForStart: true }`,
       )
     }
     let comparison = await this.#compareIfReplaced()
@@ -111,7 +111,7 @@ class LogEndCheck {
       logWarning(
         this.#pods.client.session,
         'incomplete log',
-        `FreshRead: cannot confirm that the log of ${this.#subject} is complete, because it could not be read again`,
+        `cannot confirm that the log of ${this.#subject} is complete, because it could not be read again`,
       )
     }
   }
@@ -273,7 +273,7 @@ async function readPodIfPossible(
       logWarning(
         pods.client.session,
         'incomplete log',
-        `FreshRead: cannot confirm that the log of Pod ${name} is complete; allow "get" on pods`,
+        `cannot confirm that the log of Pod ${name} is complete; allow "get" on pods`,
       )
     }
     return undefined

@@ -3,7 +3,7 @@ import { containerNames } from '../default-container.ts'
 import type { DaemonSet, Deployment, Job, Pod } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { hasFinished, isUnstarted } from '../status/container-status.ts'
-import { jobEndOf } from '../../api/job-end.ts'
+import { jobEndOf } from '../../api/apply/job-end.ts'
 import { conditionOf } from '../status/object-state.ts'
 import type { Workload } from '../status/cause/current-pods.ts'
 

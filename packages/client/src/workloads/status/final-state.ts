@@ -5,7 +5,7 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { findCause, isPods } from './cause/find-cause.ts'
-import { jobEndOf } from '../../api/job-end.ts'
+import { jobEndOf } from '../../api/apply/job-end.ts'
 import { describeState } from './object-state.ts'
 
 /** The conditions that Kubernetes itself sets. Custom conditions can still change after an object has finished. */

@@ -46,7 +46,7 @@ export class RowReader {
       if (!(error instanceof KubeError)) throw error
       // An object that is gone, or a server without Tables, leaves the row unknown.
       if (error.code === 404 || error.code === 406) return undefined
-      const message = `FreshRead: waitForManifests could not read the row of ${describeObject(object)}, so it may accept that object too early. Allow the request, or return a boolean from "isReady": ${error.message}`
+      const message = `waitForManifests could not read the row of ${describeObject(object)}, so it may accept that object too early. Allow the request, or return a boolean from "isReady": ${error.message}`
       return warnOnce(resource.client.session, 'unread row', message, object.kind)
     })
     const row = table?.rows?.[0]

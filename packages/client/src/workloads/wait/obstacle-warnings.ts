@@ -4,7 +4,7 @@ import { permissionRemedy } from '../status/cause/judge.ts'
 import type { TrackedObject } from './tracked-object.ts'
 
 export function blockedWarning<T extends KubeObject>({ diagnosis, obstacle }: TrackedObject<T>): string {
-  return `FreshRead: ${diagnosis.subject} is blocked, and the wait continues. ${obstacle.cause}`
+  return `${diagnosis.subject} is blocked, and the wait continues. ${obstacle.cause}`
 }
 
 /** @param forbidden the resources that the search could not list */
@@ -15,5 +15,5 @@ export function pendingWarning<T extends KubeObject>(
   const problem = `${diagnosis.subject} is still pending after ten minutes (${diagnosis.state ?? 'no response yet'})`
   const cause = obstacle.cause || (forbidden && permissionRemedy(forbidden))
   const remedy = 'Set "timeoutMs" to limit the wait, or pass Infinity to omit this warning'
-  return `FreshRead: ${[problem, cause, remedy].filter(Boolean).join('. ')}`
+  return [problem, cause, remedy].filter(Boolean).join('. ')
 }

@@ -2,7 +2,7 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isJobs } from '../status/final-state.ts'
-import { jobEndOf } from '../../api/job-end.ts'
+import { jobEndOf } from '../../api/apply/job-end.ts'
 import { conditionOf } from '../status/object-state.ts'
 
 const READINESS = /^(Ready|ContainersReady|Available)$/i

@@ -5,7 +5,7 @@ import { settingsOf, transportOf } from '../transport.ts'
 
 /** Adds the client's `timeoutMs` to the options of a call that sets none. */
 export function withDefaultTimeout<Options extends CallOptions>(client: KubeSender, given: Options): Options {
-  const options = ownOptions(given)
+  const options = ownOptions<CallOptions>(given) as Options
   if (options.timeoutMs !== undefined) return options
   return { ...options, timeoutMs: givenTimeoutMs(client) ?? usualTimeoutMs(client, options) }
 }

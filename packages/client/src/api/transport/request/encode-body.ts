@@ -48,7 +48,7 @@ async function readStored(
     logWarning(
       reader.session,
       'request body',
-      `FreshRead: an integer above 2^53 in ${path} may be rounded; pass it as a bigint, or allow "get" (${messageOf(error)})`,
+      `an integer above 2^53 in ${path} may be rounded; pass it as a bigint, or allow "get" (${messageOf(error)})`,
     )
     return undefined
   }

@@ -54,8 +54,7 @@ export function checkRequest(session: WarningSession, request: KubeRequest): voi
   const mistake = misspelling ?? undefinedSelectorWarning(query)
   const excludes = (): boolean => /!=|\bnotin\b/.test(`${query['labelSelector']},${query['fieldSelector']}`)
   // A read may exclude "undefined" on purpose, because its variable is optional.
-  if (mistake && (misspelling || request.method === 'DELETE') && excludes())
-    throw notSent(request, mistake.replace('FreshRead: ', ''))
+  if (mistake && (misspelling || request.method === 'DELETE') && excludes()) throw notSent(request, mistake)
   warnOnce(session, 'selector', mistake)
 }
 
@@ -105,7 +104,7 @@ export function checkValues(session: WarningSession, request: KubeRequest): void
 }
 
 function warnOfBody(session: WarningSession, request: KubeRequest, message: string, key: string): void {
-  const text = `FreshRead: in ${request.method} ${request.path}, ${message}`
+  const text = `in ${request.method} ${request.path}, ${message}`
   warnOnce(session, 'request body', text, `${requestInfo(request)?.resource} ${key}`)
 }
 

@@ -13,7 +13,7 @@ const TIMER_SLACK_MS = 5
 const LASTING_STALL_MS = 15_000
 
 const TIMED_OUT =
-  'FreshRead: a read timed out while it waited for the watch cache to reach its pin. ' +
+  'a read timed out while it waited for the watch cache to reach its pin. ' +
   'Give it a timeout that outlasts the lag, or read from etcd with "consistent": true, ' +
   'for which a list needs a timeout well above three seconds'
 
@@ -37,7 +37,7 @@ export function reportLastingStall({ session, request, settings, pin, time }: Re
   if (!version || settings.fallback !== 'wait' || pin.dropReason !== 'missed' || time.elapsedMs < LASTING_STALL_MS)
     return
   const message =
-    `FreshRead: the watch cache of ${request.resource} did not reach the version ${version} within ` +
+    `the watch cache of ${request.resource} did not reach the version ${version} within ` +
     `${Math.round(time.elapsedMs / 1000)} s, so a consistent read follows. To check the cache, run "freshread doctor". ` +
     'To read from etcd sooner, pass "fallback": "unpin"'
   warnOnce(session, 'pin', message, 'lasting stall')

@@ -2,7 +2,7 @@
 import { isRealExit, isSidecar } from '../container-status.ts'
 import { describeExit, quote } from '../pod-problem.ts'
 import type { ContainerStateTerminated, Job, Pod } from '../../../api/types/objects.generated.ts'
-import { jobEndOf } from '../../../api/job-end.ts'
+import { jobEndOf } from '../../../api/apply/job-end.ts'
 import { creationTimeOf } from './current-pods.ts'
 import type { Evidence } from './evidence.ts'
 import { type Finding, eventsOf, finding } from './warning-events.ts'
