@@ -62,7 +62,9 @@ it('keeps to its rate, and logs or counts every warning', async () => {
         total += count
         repeat(count, () => logWarning(session, 'pin', 'failed'))
       }
-      const counts = lines.filter((line) => line.startsWith('failed')).map((line) => 1 + Number(/\d+/.exec(line)))
+      const counts = lines
+        .filter((line) => line.startsWith('FreshRead: failed'))
+        .map((line) => 1 + Number(/\d+/.exec(line)))
       expect(counts.length).toBeLessThanOrEqual(50 + time.now / 60_000)
       expect(counts.reduce((sum, count) => sum + count)).toBe(total)
     }),

@@ -19,6 +19,7 @@ const having = (...texts: string[]) => ({
   }),
 })
 
+const because = (type: string, reason: string) => ({ conditions: [{ type, status: 'False', reason }] })
 const failure = (phase: string) => [{ phase }, `its phase is ${phase}`] as const
 
 /** The statuses that have each sign, and the message. A status with two signs shows which has precedence. */
@@ -50,6 +51,7 @@ const CASES: Record<string, (readonly [object, string])[]> = {
     [{ state: 'in_progress' }, 'its state is in_progress'],
     [{ status: 'CreateFailed' }, 'its status is CreateFailed'],
     [{ clusterState: 'error' }, 'its clusterState is error'],
+    [{ state: '{"error":"quota"}' }, 'its state is {"error":"quota"}'],
     [{ state: 'Not Ready' }, 'its state is Not Ready'],
     [{ status: 'Failed to reach the primary' }, 'its status is Failed to reach the primary'],
     ...['DiskFailure', 'NodeFailure', 'NODE_FAILURE', 'node-error', 'Node failed', 'NotificationFailed'].map(failure),
@@ -79,6 +81,10 @@ const ROW_CASES: Record<string, [object | undefined, string, string][]> = {
     [{}, 'Phase=NodeFailure', 'its column Phase shows NodeFailure'],
     [having('Failed=Unknown'), 'Status=Failed', 'its column Status shows Failed'],
     [having('Other=False'), 'Status=Failed', 'its column Status shows Failed'],
+    [because('Provisioning', 'ProvisioningFailed'), 'Status=Provisioning', 'its column Status shows Provisioning'],
+    [because('Progressing', 'ProgressDeadlineExceeded'), 'Status=Progressing', 'its column Status shows Progressing'],
+    [{}, 'Status={"phase":"Failed"}', 'its column Status shows {"phase":"Failed"}'],
+    [{}, 'Status={"ok":0,"failed":2}', 'its column Status shows {"ok":0,"failed":2}'],
     [having(), 'Ready=', 'its column Ready is empty'],
     [{}, 'Ready=1/3', 'its column Ready shows 1/3'],
   ],
@@ -102,7 +108,9 @@ it.each([
   [{ suspend: true }, having(), 'Ready='],
   [{}, having('Failed=False'), 'Status=Failed'],
   [{}, having('Progressing=False'), 'Status=Progressing'],
+  [{}, because('Failed', 'NoError'), 'Status=Failed'],
   [{}, {}, 'Status={"failed":0}'],
+  [{}, {}, 'Status={"errors": [], "failed": false}'],
   [{}, {}, 'Phase={"ok":3,"error":0}'],
 ])('with the spec %j and the status %j, the cell %s is no evidence', (spec, status, cell) => {
   const row = rowOf({ ...thing(status), spec }, cell)
@@ -117,9 +125,11 @@ it.each([
   having('Available=True', 'ExporterReady=False'),
   having('WorkersNotReady=False'),
   { phase: 'Hibernated' },
-  ...['NoErrors', 'NoError', 'NO_ERROR', 'NOERROR', 'no errors', 'NotDegraded', 'NoNodeFailure'].map((state) => ({
-    state,
-  })),
+  ...['NoErrors', 'NoError', 'NO_ERROR', 'NOERROR', 'no errors', 'NotDegraded', 'NoNodeFailure', 'NothingFailed'].map(
+    (state) => ({
+      state,
+    }),
+  ),
   { status: '{"failed":0}' },
   { phase: 'Running', backupStatus: 'Failed' },
   { lastState: 'Failed' },
