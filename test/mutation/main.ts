@@ -10,9 +10,13 @@ import { Stryker } from '@stryker-mutator/core'
 import { readOptions } from '../../scripts/options.ts'
 import { describeMutant, rangeOf, shuffledMutants, type Mutant } from './sample.ts'
 
+// A pattern with braces would hide a folder that has moved.
 const SOURCES = [
-  'packages/client/src/{session,retry,cache,workloads,controller,node,api,adapters}',
-  'packages/core/src/{cacher,delegator}',
+  ...['session', 'failures', 'lib', 'cache', 'workloads', 'controller', 'node', 'api', 'adapters'].map(
+    (folder) => `packages/client/src/${folder}`,
+  ),
+  'packages/core/src/cacher',
+  'packages/core/src/delegator',
 ]
 const TEST_CODE = /\.test\.ts$|test-support\.ts$/
 const TARGET_PERCENT = 90
@@ -31,17 +35,21 @@ for (const name of ['size', 'concurrency'] as const) {
   if (!/^[1-9]\d*$/.test(values[name])) throw new Error(`--${name} must be a positive integer: ${values[name]}`)
 }
 const paths = positionals.length > 0 ? positionals : SOURCES
-const files = globSync(paths.map((path) => (path.endsWith('.ts') ? path : `${path}/**/*.ts`)))
-const sources = files.filter((file) => !TEST_CODE.test(file)).sort()
+const sources = [...new Set(paths.flatMap(sourcesAt))].sort()
 const selected = values.changed === undefined ? sources : changedSince(values.changed, sources)
 const mutants = await shuffledMutants(selected, values.seed)
-if (mutants.length === 0 && sources.length > 0 && values.changed !== undefined) {
+if (mutants.length === 0 && values.changed !== undefined) {
   console.log(`No source to mutate has changed since ${values.changed}`)
   process.exit()
 }
-if (mutants.length === 0)
-  throw new Error(`No source to mutate in ${paths.join(', ')}. Paths start at the repository root`)
+if (mutants.length === 0) throw new Error(`No source to mutate in ${paths.join(', ')}`)
 const sample = mutants.slice(0, Number(values.size))
+
+function sourcesAt(path: string): string[] {
+  const found = globSync(path.endsWith('.ts') ? path : `${path}/**/*.ts`).filter((file) => !TEST_CODE.test(file))
+  if (found.length === 0) throw new Error(`No source matches ${path}. Paths start at the repository root`)
+  return found
+}
 
 function changedSince(commit: string, candidates: readonly string[]): string[] {
   const names = execFileSync('git', ['diff', '--name-only', '-z', commit, '--'], { encoding: 'utf8' })
