@@ -20,7 +20,7 @@ const silent = new Proxy({}, { get: () => () => false }) as ConstructorParameter
 /** Every mutant that Stryker can create in these files, in a random order that the seed determines. */
 export async function shuffledMutants(files: readonly string[], seed: string): Promise<Mutant[]> {
   const sources = files.map((name) => ({ name, content: readFileSync(name, 'utf8'), mutate: true }))
-  const options = { plugins: null, excludedMutations: [], ignorers: [] }
+  const options = { plugins: null, excludedMutations: [], ignorers: [], legacyDecorators: false }
   const { mutants } = await new Instrumenter(silent).instrument(sources, options)
   return mutants
     .map((mutant) => ({ ...withOneBasedLocation(mutant), rank: hash('sha256', `${seed} ${mutant.id}`) }))
