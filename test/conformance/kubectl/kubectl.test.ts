@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { serve } from '@freshread/mock-server/http'
 import { describe, expect, it } from 'vitest'
 import { externalTool } from '../../support/external-tool.ts'
+import { oracleVersion } from '../../support/real-server/files.ts'
 import { compare } from './compare.ts'
 import { runSession } from './run-session.ts'
 import { loadGolden, loadSessions } from './sessions.ts'
@@ -18,7 +19,7 @@ describe
   .skipIf(kubectl === undefined)
   .concurrent('kubectl prints the same output as with a real kube-apiserver', () => {
     it.each(sessions)('$name: $topic', { timeout: 300_000 }, async (session) => {
-      const served = await serve()
+      const served = await serve({ emulatedVersion: oracleVersion })
       try {
         const differences = compare(await runSession(session, served.url), loadGolden(session.name))
         if (knownGaps.has(session.name))
