@@ -101,7 +101,7 @@ function workerAsChunk(): Plugin {
 
 /** Leaves out two large parts that a server loads on demand. Only the playground's server needs them. */
 function withoutUnusedServerParts(): Plugin {
-  const unused = /mock-server\/(src\/cluster\/index\.ts|data\/openapi\.json)$/
+  const unused = /mock-server\/(src\/cluster\/index\.ts|src\/.*\/openapi-documents\.ts|data\/openapi\.json)$/
   const code = `throw new Error("The lab's server has no simulated cluster and no OpenAPI documents")`
   return {
     name: 'without-unused-server-parts',
