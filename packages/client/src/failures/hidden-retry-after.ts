@@ -1,5 +1,7 @@
 // kube-apiserver exposes only the `Date` header to a page on another origin. Its throttling 429 has no Status either, so
 // the exact text is the only evidence of its Retry-After.
+//
+// A stopping server's 429, and the 504 at the server's own timeout, have no CORS headers, and so become network errors.
 import { isBytes, textOfBytes } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'

@@ -3,6 +3,9 @@
 // An error describes only the transport's last request. After a redirect, an earlier request may have applied the
 // write. Our HTTP client for Node knows whether that happened, and marks its errors. For other transports,
 // `repeats.ts` detects it. Detection requires Node, so elsewhere their errors prove nothing.
+//
+// Neither does a refused HTTP/2 stream, which a gateway may have forwarded, or a timeout during the wait for a
+// connection. axios and client-node 1 also cannot show that a reset came during the TLS handshake.
 import { nodeModule } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { causeOf } from '../lib/timeout-error.ts'

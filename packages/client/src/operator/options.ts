@@ -203,6 +203,11 @@ export interface OperatorOptions {
    * A hash of the key chooses its shard, and the replicas divide the shards evenly. Shards move within about seven
    * seconds when a replica joins or leaves, and within 30 seconds when one is killed.
    *
+   * - Each replica still watches and caches every object.
+   * - Keys in different shards may miss each other's writes. If several keys write to one object, protect the write
+   *   with a `resourceVersion`, or use server-side apply.
+   * - `enqueue()` does not reach other replicas. Change the object instead.
+   *
    * Before a replica releases a shard, it lets that shard's reconciles finish, so a slow reconcile delays only its own
    * shard. The next holder catches up with the server, and then reconciles every key in the shard. Shards that move
    * together share one catch-up. A replica that loses a shard's Lease aborts that shard's reconciles, logs a warning,

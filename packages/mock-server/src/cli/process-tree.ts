@@ -2,7 +2,8 @@
 //
 // A process group would need `detached`, which takes the terminal away from the command. Ctrl-Z, a password prompt and
 // a CI runner's kill of the group would then miss it. So this follows the parent IDs instead. An orphan has lost its
-// parent ID, as when Ctrl-C ends only its shell, and is recognized by a variable that it inherited.
+// parent ID, as when Ctrl-C ends only its shell, and is recognized by a variable that it inherited. On Windows and
+// macOS, it can survive.
 import { type ChildProcess, execFileSync, spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -31,6 +31,7 @@ export interface ExecResult {
  *
  * A standard WebSocket, as in browsers, hides why a handshake failed. After such a failure, the client runs the command
  * `true` up to twice to find out which protocol works. With `connect()` in Node, it never runs an extra command.
+ * With a standard WebSocket, a command runs twice if the server starts it without selecting protocol v4.
  *
  * A quiet WebSocket is pinged every 5 s, so that proxies keep it open.
  *

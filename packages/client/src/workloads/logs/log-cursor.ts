@@ -7,7 +7,7 @@ const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]+(?:\.\d{1,3}(\d*))?\S* /
 
 /**
  * A resumed stream starts this long before the last line read. Timestamps can go backwards, because stdout and stderr
- * are timestamped separately.
+ * are timestamped separately. That time is downloaded again if the log grew meanwhile, or its last line exceeds 16 KiB.
  */
 const OVERLAP_MS = 60_000
 const REMEMBERED_TIMESTAMPS = 1000

@@ -1,4 +1,9 @@
 // Decides when a wait warns of an obstacle. It never ends the wait, because a Secret or a node may still arrive.
+//
+// It warns after one minute of an image that cannot be pulled, a container that cannot be configured, a missing Secret
+// or ConfigMap, or a paused Deployment with too few updated replicas. It warns after five minutes of a crashing
+// container, a failing readiness probe, an unschedulable or rejected pod, or a warning Event of a new pod or an unbound
+// claim.
 import type { KubeSender } from '../../api/transport/kube-request.ts'
 import { monotonicNow } from '../../lib/clock.ts'
 import { logWarning } from '../../lib/warnings.ts'

@@ -9,7 +9,12 @@ import type { FailureHistory } from '../status/cause/job-failure.ts'
 import type { ObstacleRecord } from './obstacle-record.ts'
 import type { WaitProgress } from './wait-progress.ts'
 
-/** How long to retry listing a failed Job's pods to find its exit code. A longer `waitForServerMs` overrides it. */
+/**
+ * How long to retry listing a failed Job's pods to find its exit code. A longer `waitForServerMs` overrides it.
+ *
+ * The code can still be missing. An evicted pod is removed before its Job fails, and a list that takes over two seconds
+ * is abandoned, as under a lagging cache.
+ */
 const EXIT_CODE_MS = 30_000
 
 export interface DiagnosisOptions<T> {

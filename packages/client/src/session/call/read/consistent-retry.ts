@@ -5,6 +5,10 @@
 // The retry therefore asks for the named version. It is still consistent, because the server read that version after
 // the call began. Unlike a pin, the version belongs to one read, and the session never records it. See
 // design/decisions/consistent-retry.md.
+//
+// Other requests are retried unchanged, and can get 429 until they fail: writes, later pages, a read with `pin: false`
+// or its own version, and one whose 429 is not JSON. At an older version, `deleteCollection` could delete an object
+// that no longer matches its selector.
 import { type Instant, instantNow } from '../../../lib/instant.ts'
 import { headerValue } from '../../../protocol/headers.ts'
 import { isObjectRead, withResourceVersion } from '../../../protocol/request-path.ts'
