@@ -5,6 +5,7 @@ import { fieldsFor } from '../created-name.ts'
 import { MATCH_NAMES, type FaultMatch, type StatusFault } from '../faults/request-fault.ts'
 import type { ThrottleOptions } from '../faults/throttle.ts'
 import type { JournalEntry } from '../journal/journal.ts'
+import type { Control } from '../control.ts'
 
 const MATCH_FIELDS = Object.keys(MATCH_NAMES)
 
@@ -71,6 +72,11 @@ export class Arguments {
   filter(): { readonly resource?: string } {
     const resource = this.text('resource')
     return resource === undefined ? {} : { resource }
+  }
+
+  /** The options of `dropWatches`. */
+  dropOptions(): NonNullable<Parameters<Control['dropWatches']>[0]> {
+    return { ...this.filter(), clean: this.flag('clean'), expired: this.flag('expired') }
   }
 
   throttle(): Required<ThrottleOptions> {

@@ -85,10 +85,9 @@ export async function respondDashboard(
 /** Like the public route, but returns the number of watches. */
 function dropWatches(server: DashboardTarget, request: KubeRequest): KubeResponse {
   try {
-    const given = new Arguments(request)
-    const { resource } = given.filter()
-    const count = resource === undefined ? server.openWatches : server.watchesOf(resource)
-    server.control.dropWatches({ ...given.filter(), clean: given.flag('clean'), expired: given.flag('expired') })
+    const options = new Arguments(request).dropOptions()
+    const count = options.resource === undefined ? server.openWatches : server.watchesOf(options.resource)
+    server.control.dropWatches(options)
     return json(count)
   } catch (error) {
     return json({ message: messageOf(error) }, 400)

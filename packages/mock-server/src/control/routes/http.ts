@@ -194,16 +194,7 @@ const operations: Readonly<Record<string, Operation>> = {
     ({ control }, given) => void control.throttle(given.throttle()),
   ],
   clearFaults: ['POST', NONE, ({ control }) => control.clearFaults()],
-  dropWatches: [
-    'POST',
-    DROP_NAMES,
-    ({ control }, given) =>
-      control.dropWatches({
-        ...given.filter(),
-        clean: given.flag('clean'),
-        expired: given.flag('expired'),
-      }),
-  ],
+  dropWatches: ['POST', DROP_NAMES, ({ control }, given) => control.dropWatches(given.dropOptions())],
   journal: ['GET', JOURNAL_FIELDS, ({ journal }, given) => journal.entries((entry) => given.describesRequest(entry))],
   audit: ['GET', AUDIT_FIELDS, ({ audit }, given) => audit.events((event) => given.describes(filterFieldsOf(event)))],
   clearAudit: ['POST', NONE, ({ audit }) => audit.clear()],
