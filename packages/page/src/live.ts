@@ -53,16 +53,19 @@ export class Live {
   }
 
   #update(): void {
+    const events = this.#received.splice(0)
+    const last = events.at(-1)
+    if (last === undefined) return
     batch(() => {
-      for (const event of this.#received.splice(0)) {
-        if (!this.isConnected.value) this.#begin()
+      if (!this.isConnected.value) this.#begin()
+      for (const event of events) {
         this.track.value.add(event)
-        this.state.value = event.state
         if (event.resources) this.resources.value = event.resources
-        this.caches.value = cacheRowsOf(this.track.value.caches, this.resources.value, event.state)
         this.journal.value = merged(this.journal.value, event)
-        this.dropped.value = event.dropped
       }
+      this.state.value = last.state
+      this.caches.value = cacheRowsOf(this.track.value.caches, this.resources.value, last.state)
+      this.dropped.value = last.dropped
     })
   }
 
