@@ -1,6 +1,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-const SLOWEST = /\/(sessions|kubectl|conformance|stress|versions|page|session-matrix\.real|samples\.slow)\.test\.ts$/
+const SLOWEST =
+  /\/(sessions|kubectl|conformance|stress|versions|page|session-matrix\.real\.slow|samples\.slow)\.test\.ts$/
 
 /**
  * Starts the slowest test files first. They are small, and vitest starts large files first, so they would otherwise run

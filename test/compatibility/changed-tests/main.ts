@@ -1,5 +1,5 @@
 // Usage: node test/compatibility/changed-tests/main.ts COMMAND [VITEST ARGUMENT]...
-// Runs a vitest command on the slow tier's files that have changed since the last release, and on those that always run.
+// Runs a vitest command on the slow tests that the changes since the last release select, and on those that always run.
 // `list --filesOnly` prints them.
 import { spawnSync } from 'cross-spawn'
 import { lastRelease, lastReleaseCommit } from '../releases.ts'
@@ -7,8 +7,9 @@ import { selectTests } from './selection.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
 
 const [command = 'run', ...options] = process.argv.slice(2)
-const files = selectTests(ROOT, lastReleaseCommit)
-console.log(`The slow tests that have changed since ${lastRelease}, and those that always run:`)
+const { files, omitted } = selectTests(ROOT, lastReleaseCommit)
+for (const folder of omitted) console.log(`${folder} is affected, but too slow for this run. Use: pnpm test ${folder}`)
+console.log(`The slow tests of the folders that have changed since ${lastRelease}, and those that always run:`)
 
 // Ignore Ctrl-C and wait for vitest, which also receives the signal and needs time to stop its workers.
 process.on('SIGINT', () => {})

@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs'
 import type * as Extension from '../../../packages/client/src/extension.ts'
 import type { ResourceOptions, Version } from '../../../packages/client/src/extension/resource/resource-types.ts'
-import { metadata, optionsOf } from '../../../packages/client/test/resources/release.ts'
-import { RECORDS_FILE, SAMPLES } from '../../../packages/client/test/resources/saved-field-samples.ts'
+import { metadata, optionsOf } from '../../../packages/client/test/support/resources/release.ts'
+import { RECORDS_FILE, SAMPLES } from '../../../packages/client/test/support/resources/saved-field-samples.ts'
 import { convertByReview } from '../../../packages/client/test/support/reviews.ts'
 import { importReleased } from './released-code.ts'
 

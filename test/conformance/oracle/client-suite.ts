@@ -1,4 +1,4 @@
-// Runs every `*.real.test.ts` file against real kube-apiservers, one after another, in real time.
+// Runs every `*.real.test.ts` and `*.real.slow.test.ts` file against real kube-apiservers, one after another, in real time.
 //   pnpm suite real-client [KUBE_APISERVER_BINARY...] [--file PATTERN] [--test PATTERN]
 // The default binary is the oracle's. `pnpm oracle build` provides etcd and the lag proxy.
 import { execFileSync, spawnSync } from 'node:child_process'
@@ -14,7 +14,7 @@ const { values, positionals } = readOptions({
   allowPositionals: true,
   options: { file: { type: 'string', default: '.' }, test: { type: 'string', default: '.' } },
 })
-const files = globSync('packages/*/{src,test}/**/*.real.test.ts', { cwd: root })
+const files = globSync('packages/*/{src,test}/**/*.real{,.slow}.test.ts', { cwd: root })
   .filter((file) => new RegExp(values.file).test(file))
   .sort()
 if (files.length === 0) throw new Error(`--file ${values.file} matches no *.real.test.ts file`)

@@ -44,7 +44,7 @@ try {
     followGuide('live-page.md', project.directory)
     cpSync(join(import.meta.dirname, 'tests'), join(project.directory, 'tests'), { recursive: true })
     cpSync(
-      join(ROOT, 'packages/client/test/integrations/react.jsdom.test.ts'),
+      join(ROOT, 'packages/client/src/integrations/react/react.jsdom.test.ts'),
       join(project.directory, 'react.test.ts'),
     )
     project.run('npm', 'install', '--save-exact', ...tarballs, ...versions)

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
-import { type Spec, define, keyed } from '../../../../test/resources/release.ts'
+import { type Spec, define, keyed } from '../../../../test/support/resources/release.ts'
 import {
   BACKUPS,
   LIST_TYPES,
@@ -9,7 +9,7 @@ import {
   SAMPLES,
   recorded,
   savedRecords,
-} from '../../../../test/resources/saved-field-samples.ts'
+} from '../../../../test/support/resources/saved-field-samples.ts'
 import { convertByReview } from '../../../../test/support/reviews.ts'
 import { defineResource } from '../define-resource.ts'
 

@@ -1,4 +1,4 @@
-// resource-schemas.real.test.ts compares the meaning of these schemas with the libraries', on a server.
+// resource-schemas.real.slow.test.ts compares the meaning of these schemas with the libraries', on a server.
 import { toStandardJsonSchema } from '@valibot/to-json-schema'
 import * as v from 'valibot'
 import { describe, expect, test } from 'vitest'

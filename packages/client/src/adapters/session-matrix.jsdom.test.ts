@@ -1,0 +1,2 @@
+// @vitest-environment jsdom
+import './session-matrix.real.slow.test.ts'

@@ -1,2 +1,0 @@
-// @vitest-environment happy-dom
-import './session-matrix.real.test.ts'

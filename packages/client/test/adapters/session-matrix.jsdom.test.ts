@@ -1,2 +1,0 @@
-// @vitest-environment jsdom
-import './session-matrix.real.test.ts'
