@@ -23,7 +23,6 @@ export type WarningKind =
   | 'failed reconcile'
   | 'failed watch'
   | 'followLogs'
-  | 'hidden dispatcher'
   | 'hook'
   | 'ignored option'
   | 'ignored status'

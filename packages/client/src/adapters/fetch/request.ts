@@ -122,8 +122,6 @@ export class FetchRequest {
 
   /** The second argument of `fetch` for a GET with the same credentials. */
   initForGet(signal: AbortSignal): RequestInit {
-    // The GET must use this request's dispatcher, or it could reach another server and leak the credentials.
-    if (!this.canChangeUrl) throw new TypeError("This runtime hides a Request's dispatcher")
     const request = this.#request
     if (request) this.#inheritPrivateDispatcher(request)
     const { body: _, ...init } = this.init
@@ -131,7 +129,12 @@ export class FetchRequest {
     return { ...inherited, ...init, method: 'GET', headers: withoutBodyHeaders(this.headers), signal }
   }
 
+  /** Another URL must use this request's dispatcher, or it could reach another server and leak the credentials. */
   #inheritPrivateDispatcher(request: Request): void {
+    if (!this.canChangeUrl)
+      throw new TypeError(
+        "Cannot pin a Request, because this runtime hides its dispatcher; pass the URL and the dispatcher as fetch's arguments, or start Node with --allow-inspector",
+      )
     if (this.init.dispatcher || dispatcherStorage(request) !== 'private') return
     const dispatcher = privateDispatcher(request)
     if (dispatcher) this.init.dispatcher = dispatcher

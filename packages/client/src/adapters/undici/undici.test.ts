@@ -114,7 +114,7 @@ it('tracks a Pool by its own origin, whichever one a request names', async () =>
   expect(urlsOf(server)).toEqual([PINNED])
 })
 
-it('sends a Request unchanged, with a warning, if its dispatcher cannot be read', async () => {
+it('refuses to pin a Request whose dispatcher cannot be read', async () => {
   const dispatchers = new WeakMap<object, unknown>()
   class Opaque extends Request {
     constructor(url: string, { dispatcher }: { dispatcher?: object } = {}) {
@@ -125,9 +125,14 @@ it('sends a Request unchanged, with a warning, if its dispatcher cannot be read'
   const warn = vi.fn()
   const transport = vi.fn(async (_input: unknown) => Response.json(POD))
   const fetch = wrapFetch(transport, instantSession({ warn }))
-  await fetch(server.url + OBJECT, { method: 'PUT' })
   const request = new Opaque(`${server.url}${OBJECT}?resourceVersion=0`)
   await fetch(request)
   expect(transport.mock.lastCall![0]).toBe(request)
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('sent unpinned'))
+  await fetch(server.url + OBJECT, { method: 'PUT' })
+  await expect(fetch(request)).rejects.toThrow("pass the URL and the dispatcher as fetch's arguments")
+  expect(transport).toHaveBeenCalledTimes(2)
+  await fetch(request, { freshRead: { pin: false } })
+  await fetch(new Opaque(server.url + OBJECT))
+  expect(transport).toHaveBeenCalledTimes(4)
+  expect(warn).not.toHaveBeenCalled()
 })

@@ -152,10 +152,22 @@ describe('large integers', () => {
     expect(requests).toHaveLength(count)
   })
 
-  it('are written with a warning if the stored object cannot be read', async () => {
-    const { maps, warnings } = setUp((_, { method }) => (method === 'GET' ? statusResponse(403) : ok()))
-    await maps.patch('a', { spec: { id: 2 ** 60 } })
-    expect(warnings).toEqual([expect.stringContaining('may be rounded')])
+  describe.each([403, 405])('if the stored object returns %i', (code) => {
+    const unreadable = () => setUp((_, { method }) => (method === 'GET' ? statusResponse(code) : ok()))
+    const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', resourceVersion: '1' } }
+
+    it.each<[string, (maps: ReturnType<typeof setUp>['maps'], spec: object) => Promise<unknown>]>([
+      ['patch', (maps, spec) => maps.patch('a', { spec })],
+      ['update', (maps, spec) => maps.update({ ...object, spec })],
+      ['apply', (maps, spec) => maps.apply({ ...object, spec }, { fieldManager: 'test' })],
+    ])('%s refuses a number that may be rounded, and sends a bigint', async (_, write) => {
+      const { maps, requests } = unreadable()
+      const error = await write(maps, { id: 2 ** 60 }).catch((error: unknown) => error)
+      expect(error).toMatchObject({ name: 'TypeError', message: expect.stringContaining('Pass it as a bigint') })
+      expect(requests.filter(({ method }) => method !== 'GET')).toEqual([])
+      await write(maps, { id: 2n ** 60n + 1n })
+      expect(await requests.at(-1)!.text()).toContain('"id":1152921504606846977')
+    })
   })
 })
 

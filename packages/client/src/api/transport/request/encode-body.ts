@@ -1,10 +1,9 @@
-import { jsonOf, messageOf } from '../../../lib/platform.ts'
-import { logWarning } from '../../../lib/warnings.ts'
+import { jsonOf } from '../../../lib/platform.ts'
 import { stringifyJson } from '../../../protocol/json.ts'
 import type { FreshReadSession } from '../../../session/index.ts'
 import { KubeError, isNotFound } from '../../kube-error.ts'
 import type { CallOptions, KubeRequest } from '../kube-request.ts'
-import { checkValues, stringifyBody } from './request-checks.ts'
+import { checkValues, notSent, stringifyBody } from './request-checks.ts'
 
 /** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
 const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
@@ -21,14 +20,14 @@ export async function encodeBody(
   request: KubeRequest,
   signal: AbortSignal | undefined,
 ): Promise<string> {
-  const { method, path, body, contentType } = request
+  const { method, body, contentType } = request
   if (typeof body === 'string') {
     if (body.includes('"stringData"')) checkValues(reader.session, { ...request, body: jsonOf(body) })
     return body
   }
   let json = stringifyBody(reader.session, request)
   if (json.mayBeRounded && (method === 'PUT' || method === 'PATCH')) {
-    json = stringifyJson(body, await readStored(reader, path, signal))
+    json = stringifyJson(body, await readStored(reader, request, signal))
   }
   if (!contentType?.endsWith('yaml')) return json.text
   return json.text.replace(UNSAFE_IN_YAML, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
@@ -37,19 +36,14 @@ export async function encodeBody(
 /** Reads the stored object to recover the exact values of 64-bit integers. A cloned body has only rounded values. */
 async function readStored(
   reader: ObjectReader,
-  path: string,
+  request: KubeRequest,
   signal: AbortSignal | undefined,
 ): Promise<object | undefined> {
   try {
-    return await reader.request({ method: 'GET', path }, { signal, consistent: true })
+    return await reader.request({ method: 'GET', path: request.path }, { signal, consistent: true })
   } catch (error) {
     if (isNotFound(error)) return undefined
     if (!(error instanceof KubeError && [403, 405].includes(error.code))) throw error
-    logWarning(
-      reader.session,
-      'request body',
-      `an integer above 2^53 in ${path} may be rounded; pass it as a bigint, or allow "get" (${messageOf(error)})`,
-    )
-    return undefined
+    throw notSent(request, 'an integer above 2^53 may be rounded. Pass it as a bigint, or allow "get"')
   }
 }

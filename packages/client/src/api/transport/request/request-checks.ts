@@ -108,7 +108,7 @@ function warnOfBody(session: WarningSession, request: KubeRequest, message: stri
   warnOnce(session, 'request body', text, `${requestInfo(request)?.resource} ${key}`)
 }
 
-function notSent({ method, path }: KubeRequest, problem: string): TypeError {
+export function notSent({ method, path }: KubeRequest, problem: string): TypeError {
   return ownError(new TypeError(`${method} ${path} was not sent: ${problem}`))
 }
 
