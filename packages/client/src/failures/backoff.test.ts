@@ -20,3 +20,8 @@ it('keeps the delay short if a gateway resets each quiet stream', async () => {
   for (let stream = 0; stream < 20; stream++) await clock.step(backoff.next('reset') + 15_000)
   expect(backoff.next('reset')).toBe(800)
 })
+
+it('does not shorten the delay if there has been no outage', () => {
+  const backoff = new Backoff({ initialMs: 2000 }, { clock: new FakeClock(), isOutage: () => false })
+  expect(backoff.next('conflict')).toBe(2000)
+})

@@ -16,6 +16,12 @@ function status(more: object): object {
 }
 
 describe('classify', () => {
+  it('counts a 504 as unavailable only for an idempotent request', () => {
+    const timedOut = { status: 504, headers: new Headers(), body: status({ reason: 'Timeout' }) }
+    expect(classified(timedOut, NOW, { idempotent: true }).outcome).toEqual({ kind: 'unavailable' })
+    expect(classified(timedOut, NOW).outcome).toEqual({ kind: 'failed' })
+  })
+
   it('knows a 504 by its cause', () => {
     const body = status({ details: { causes: [{ reason: 'ResourceVersionTooLarge' }], retryAfterSeconds: 1 } })
     expect(outcome(504, body, { 'retry-after': '2' })).toEqual({ kind: 'behind', retryAfterMs: 2000 })
