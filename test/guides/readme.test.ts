@@ -34,8 +34,8 @@ test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in pe
 })
 
 test('the cost of a session on axios is as in performance.md', () => {
-  expect(/On axios, .* by (\S+)\./.exec(readme)![1]).toBe(
-    /axios with a session \| axios \| (\S+)/.exec(performance)![1],
+  expect(/On axios, .* by (\S+ to \S+)\./.exec(readme)![1]).toBe(
+    /axios with a session \| axios \| (\S+ to \S+)/.exec(performance)![1],
   )
 })
 
