@@ -59,6 +59,13 @@ test('a change to the axios adapter runs the comparison with plain axios', () =>
   expect(files).toContain('packages/client/src/adapters/plain-libraries.slow.test.ts')
 })
 
+test.each(['docs/client/retries.md', 'README.md', 'packages/client/README.md', 'examples/service/package.json'])(
+  "%s selects the guides' tests",
+  (file) => {
+    expect(testsFor(ROOT, [file]).files).toContain('test/guides/service.slow.test.ts')
+  },
+)
+
 test.each(SLOWEST_FOLDERS)('%s is reported instead of run, except for its changed tests', (folder) => {
   const { root, commit } = setUp()
   const changed = `${folder}changed.test.ts`

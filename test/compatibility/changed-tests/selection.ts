@@ -57,12 +57,15 @@ export function testsFor(root: string, changed: readonly string[]): Selection {
 
 /** Returns the folders whose tests a changed file selects. */
 function foldersOf(file: string): string[] {
-  if (TEST_FILE.test(file) || file.endsWith('.md')) return []
+  if (TEST_FILE.test(file)) return []
+  // The guides' tests run the manual and some of the examples.
+  const guides = /^(docs|examples)\/|^(packages\/[^/]+\/)?README\.md$/.test(file) ? ['test/guides/'] : []
+  if (file.endsWith('.md')) return guides
   // A package's `test/` has the tests that span its source folders.
   const source = /^(packages\/[^/]+\/)src\/[^/]+\//.exec(file)
   if (source) return [source[0], `${source[1]}test/`]
   const folder = /^[^/]+\/([^/]+\/)?/.exec(file)
-  return folder ? [folder[0]] : []
+  return folder ? [folder[0], ...guides] : []
 }
 
 /** Returns the files that differ from the commit, including uncommitted, untracked and deleted ones. */
