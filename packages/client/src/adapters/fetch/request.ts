@@ -133,7 +133,7 @@ export class FetchRequest {
   #inheritPrivateDispatcher(request: Request): void {
     if (!this.canChangeUrl)
       throw new TypeError(
-        "Cannot pin a Request, because this runtime hides its dispatcher; pass the URL and the dispatcher as fetch's arguments, or start Node with --allow-inspector",
+        "Cannot change the resourceVersion of a Request whose dispatcher is hidden; omit the resourceVersion, or add --allow-inspector to Node's --permission",
       )
     if (this.init.dispatcher || dispatcherStorage(request) !== 'private') return
     const dispatcher = privateDispatcher(request)

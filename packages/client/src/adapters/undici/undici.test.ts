@@ -129,7 +129,7 @@ it('refuses to pin a Request whose dispatcher cannot be read', async () => {
   await fetch(request)
   expect(transport.mock.lastCall![0]).toBe(request)
   await fetch(server.url + OBJECT, { method: 'PUT' })
-  await expect(fetch(request)).rejects.toThrow("pass the URL and the dispatcher as fetch's arguments")
+  await expect(fetch(request)).rejects.toThrow('omit the resourceVersion')
   expect(transport).toHaveBeenCalledTimes(2)
   await fetch(request, { freshRead: { pin: false } })
   await fetch(new Opaque(server.url + OBJECT))

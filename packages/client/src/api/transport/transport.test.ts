@@ -152,6 +152,34 @@ describe('large integers', () => {
     expect(requests).toHaveLength(count)
   })
 
+  it.each([
+    ['/spec/id', 2 ** 53, '9007199254740993'],
+    ['/spec/ids/1', 2 ** 60, '1152921504606846978'],
+    ['/spec/a~1b~0', { n: 2 ** 53 }, '{"n":9007199254740993}'],
+    ['/spec/new/id', 1.5e16, '15000000000000000'],
+  ])('survive a JSON Patch of %s', async (path, value, digits) => {
+    const ids = '[1152921504606846977,1152921504606846978]'
+    const text = `{"spec":{"id":9007199254740993,"ids":${ids},"a/b~":{"n":9007199254740993}}}`
+    const { maps, requests } = setUp(() => new Response(text))
+    await maps.patch('a', [{ op: 'add', path, value }], 'json')
+    expect(await requests.at(-1)!.text()).toContain(`"value":${digits}}`)
+  })
+
+  it('keep the place of their write while they are recovered', async () => {
+    const { maps, requests } = setUp(stored)
+    await Promise.all([maps.patch('a', { spec: { id: 2 ** 53 } }), maps.patch('a', { spec: { id: 1 } })])
+    const bodies = await Promise.all(requests.map((request) => request.text()))
+    expect(bodies).toEqual(['', '{"spec":{"id":9007199254740993}}', '{"spec":{"id":1}}'])
+  })
+
+  it('survive a status write whose role can get only the object', async () => {
+    const { maps, requests } = setUp((url, { method }) =>
+      method === 'GET' && String(url).includes('/status') ? statusResponse(403) : stored(),
+    )
+    await maps.status.update(structuredClone(await maps.get('a')))
+    expect(await requests.at(-1)!.text()).toContain(spec)
+  })
+
   describe.each([403, 405])('if the stored object returns %i', (code) => {
     const unreadable = () => setUp((_, { method }) => (method === 'GET' ? statusResponse(code) : ok()))
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', resourceVersion: '1' } }
@@ -163,7 +191,10 @@ describe('large integers', () => {
     ])('%s refuses a number that may be rounded, and sends a bigint', async (_, write) => {
       const { maps, requests } = unreadable()
       const error = await write(maps, { id: 2 ** 60 }).catch((error: unknown) => error)
-      expect(error).toMatchObject({ name: 'TypeError', message: expect.stringContaining('Pass it as a bigint') })
+      expect(error).toMatchObject({
+        name: 'TypeError',
+        message: expect.stringContaining('pass its exact digits as a bigint'),
+      })
       expect(requests.filter(({ method }) => method !== 'GET')).toEqual([])
       await write(maps, { id: 2n ** 60n + 1n })
       expect(await requests.at(-1)!.text()).toContain('"id":1152921504606846977')
