@@ -1,7 +1,8 @@
+// This module is loaded on demand. It must not import a module that only `KubeClient` uses otherwise, or esbuild wraps the
+// whole client in lazy initializers, from which it cannot drop unused code.
 import { FILE_HEADERS_ONLY, type StructuredPatchHunk, formatPatch, structuredPatch } from 'diff'
 import { stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { identityOf } from './identity.ts'
 import { jsonToYaml } from './json-to-yaml.ts'
 
 const CONTEXT_LINES = 3
@@ -9,12 +10,12 @@ const CONTEXT_LINES = 3
 const MAX_EDIT_LENGTH = 2000
 
 /** The unified diff of two objects as YAML, or `''` if they are equal. A missing object is an empty file. */
-export function unifiedDiff(before: KubeObject | undefined, after: KubeObject | undefined): string {
+export function unifiedDiff(identity: string, before: KubeObject | undefined, after: KubeObject | undefined): string {
   const [oldJson, newJson] = [before, after].map((object) => object && stringifyJson(object).text)
   if (oldJson === newJson) return ''
   const [oldText, newText] = [toYaml(oldJson), toYaml(newJson)]
   if (oldText === newText) return ''
-  const path = identityOf(after ?? before!).replace('//', '/')
+  const path = identity.replace('//', '/')
   const [oldFileName, newFileName] = [before ? `live/${path}` : '/dev/null', after ? `merged/${path}` : '/dev/null']
   const options = { context: CONTEXT_LINES, maxEditLength: MAX_EDIT_LENGTH }
   const shortest = structuredPatch('', '', oldText, newText, undefined, undefined, options)

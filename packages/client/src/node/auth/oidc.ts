@@ -6,6 +6,7 @@ import { readKubeconfig } from '../kubeconfig/read.ts'
 import type { Entry, ProviderConfig, User } from '../kubeconfig/types.ts'
 import { oidcClientOf, saveProviderConfig } from '../kubeconfig/write.ts'
 import { type Credential, type CredentialProvider, type Warn, sharedLogin, tokenExpiry } from './credential-cache.ts'
+import { refreshTokens } from './oidc-refresh.ts'
 
 /** client-go's allowance for clock skew. */
 const EXPIRY_MARGIN_MS = 10_000
@@ -43,7 +44,6 @@ export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider 
 }
 
 async function refresh(user: Entry<User>, config: ProviderConfig, warn: Warn): Promise<ProviderConfig> {
-  const { refreshTokens } = await import('./oidc-refresh.ts')
   const tokens = await refreshTokens(config).catch((cause: unknown) => {
     const issuer = withoutUserInfo(String(config['idp-issuer-url']))
     const message = `Cannot refresh the OIDC token of user "${user.name}" at ${issuer}: ${messageOf(cause)}`
