@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { Rolldown } from 'tsdown'
 
-const LIMIT_KB = 744
+const LIMIT_KB = 737
 
 /** The modules that `setupKubeBrowser()` imports dynamically before it resolves. */
 const LOADED_BY_SETUP = [
