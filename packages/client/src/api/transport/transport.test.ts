@@ -180,6 +180,24 @@ describe('large integers', () => {
     expect(await requests.at(-1)!.text()).toContain(spec)
   })
 
+  it('are recovered into the body as it was at the call', async () => {
+    const { maps, requests } = setUp(stored)
+    const patch = { spec: { id: 2 ** 53, color: 'red' } }
+    const sent = maps.patch('a', patch)
+    patch.spec.color = 'blue'
+    await sent
+    expect(await requests.at(-1)!.text()).toBe('{"spec":{"id":9007199254740993,"color":"red"}}')
+  })
+
+  it.each(['/api/v1/namespaces/n/services/web/proxy/mark', '/mark'])(
+    'are sent to %s, which has no GET',
+    async (path) => {
+      const { kube, requests } = setUp((_, { method }) => (method === 'GET' ? statusResponse(405) : ok()))
+      await kube.request({ method: 'PUT', path, body: { nanoseconds: 1.7e18 } })
+      expect(await requests.at(-1)!.text()).toBe('{"nanoseconds":1700000000000000000}')
+    },
+  )
+
   describe.each([403, 405])('if the stored object returns %i', (code) => {
     const unreadable = () => setUp((_, { method }) => (method === 'GET' ? statusResponse(code) : ok()))
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', resourceVersion: '1' } }

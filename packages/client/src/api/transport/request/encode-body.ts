@@ -1,5 +1,5 @@
 import { jsonOf } from '../../../lib/platform.ts'
-import { knownDigits, rememberDigits, stringifyJson } from '../../../protocol/json.ts'
+import { copyJson, knownDigits, rememberDigits, stringifyJson } from '../../../protocol/json.ts'
 import type { FreshReadSession } from '../../../session/index.ts'
 import { KubeError, isNotFound } from '../../kube-error.ts'
 import { BEFORE_SEND, type BeforeSend, type CheckedRequest } from '../exchange.ts'
@@ -32,16 +32,19 @@ export function encodeBody(
     contentType?.endsWith('yaml')
       ? text.replace(UNSAFE_IN_YAML, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
       : text
+  const { text, mayBeRounded } = stringifyBody(reader.session, request)
+  if (!mayBeRounded || (method !== 'PUT' && method !== 'PATCH')) return [escape(text), check]
+
+  // The caller may change the body before the write's turn has come.
+  const copy = copyJson(body, (part) => 'toJSON' in part)
   const recover = async (signal: AbortSignal | undefined): Promise<string> => {
     await check?.(signal)
     const stored = await readStored(reader, request, signal)
-    const original = Array.isArray(body) ? body.map((operation) => targetOf(operation, stored)) : stored
-    return escape(stringifyJson(body, original).text)
+    const original = Array.isArray(copy) ? copy.map((operation) => targetOf(operation, stored)) : stored
+    return escape(stringifyJson(copy, original).text)
   }
-  const { text, mayBeRounded } = stringifyBody(reader.session, request)
-  const isRecoverable = mayBeRounded && (method === 'PUT' || method === 'PATCH')
   let exact: Promise<string> | undefined
-  return [escape(text), isRecoverable ? (signal) => (exact ??= recover(signal)) : check]
+  return [escape(text), (signal) => (exact ??= recover(signal))]
 }
 
 /** Reads the stored object to recover the exact values of 64-bit integers. A cloned body has only rounded values. */
@@ -56,9 +59,11 @@ async function readStored(
   } catch (error) {
     if (isNotFound(error)) return undefined
     if (!(error instanceof KubeError && [403, 405].includes(error.code))) throw error
+    const info = requestInfo({ method: 'GET', path })
+    // An application's own route has no stored object.
+    if (!info || info.subresource === 'proxy') return undefined
     // An operator's role can usually get the object, but not its status.
-    if (requestInfo({ method: 'GET', path })?.subresource === 'status')
-      return readStored(reader, request, signal, path.slice(0, -'/status'.length))
+    if (info.subresource === 'status') return readStored(reader, request, signal, path.slice(0, -'/status'.length))
     throw notSent(request, 'an integer above 2^53 may be rounded. Allow "get", or pass its exact digits as a bigint')
   }
 }
