@@ -53,7 +53,8 @@ export async function asSeveralWrites<T>(writes: Promise<T>): Promise<T> {
  * }
  * ```
  * @remarks
- * It is true for any error of `kube.apply`, because other objects may have been applied.
+ * It is true for any error of `kube.apply`, because other objects may have been applied. After a write that may have
+ * been applied, it stays true for your library's repeats of that write.
  *
  * Do not share a write's signal with a request that bypasses FreshRead. Both would get the same error, so the result
  * could be wrong for that request.

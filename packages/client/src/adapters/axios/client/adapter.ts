@@ -4,6 +4,11 @@
 // - `request.ts` converts the config, and `options.ts` refuses what the connection cannot honour.
 // - `attempt.ts` sends one attempt within axios's `timeout`.
 // - `data.ts` reads the response's body, and `errors.ts` translates failures.
+//
+// The manual omits these rare differences from plain axios:
+// - `proxy: false` is an error if `connect()` would send the request to `HTTP_PROXY`. Add the server to `NO_PROXY`.
+// - `integrity` in `fetchOptions` is ignored, and so is `mode`, as it is in `kube.fetch`.
+// - An upload's progress is reported once, when the response begins. Progress events have no XHR.
 import { inheritHistory, rememberDoubt } from '../../../failures/write-outcome.ts'
 import { isWebStream } from '../../../lib/platform.ts'
 import { fieldsOf } from '../../../lib/thrown.ts'
