@@ -14,12 +14,12 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 0.7 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 1.5 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.6 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 58.1 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 139.9 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 175.2 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 185 },
-  { entry: 'node', imports: 'connect', limitKb: 235.9 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 52.8 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 58.3 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 140.1 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 175.4 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 185.1 },
+  { entry: 'node', imports: 'connect', limitKb: 235.8 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 52.9 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */

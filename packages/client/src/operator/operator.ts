@@ -15,7 +15,8 @@ import { pollMissingPermissions } from './permission-rechecks.ts'
 import { ProbeCallbacks } from './probe-callbacks.ts'
 import { serveProbes } from './probe-server.ts'
 import { checkStoredVersions } from './stored-versions.ts'
-import type { WebhookServer } from './webhook-server.ts'
+import { OtherReleases } from './other-releases.ts'
+import { WebhookServer } from './webhook-server.ts'
 import { Workload } from './workload.ts'
 
 const CONTROLLER_DEFAULTS: Supervision['defaults'] = {
@@ -131,8 +132,6 @@ export class Operator {
   }
 
   async #serveWebhooks(settings: WebhookSettings, metrics: OperatorMetrics | undefined): Promise<WebhookServer> {
-    const { WebhookServer } = await import('./webhook-server.ts')
-    const { OtherReleases } = await import('./other-releases.ts')
     const { logger, gracePeriodMs } = this.#settings
     const { session } = this.#kube
     const { clock } = session.options
