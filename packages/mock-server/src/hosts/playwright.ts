@@ -25,6 +25,8 @@ import { serve, type ServedKubeServer, type ServeOptions } from './http.ts'
 import { type LoadOption, loadOnce } from './load-once.ts'
 import { kubeMatchers } from './matchers.ts'
 
+export type { LoadOption }
+
 /** The fixtures that each test can use. */
 export interface KubeFixture {
   /** The worker's server, in its initial state and with an empty journal. Give its `url` to the page. */
