@@ -26,7 +26,7 @@ const VERSIONS: Readonly<Record<string, readonly string[]>> = {
     'vitest@5.1.2',
     // This fixes the indirect dependencies too, so that no new release can fail the check. If FreshRead needs a later
     // version of a dependency, npm fails with ETARGET. Move the date forward then.
-    '--before=2027-01-08',
+    '--before=2027-01-10',
   ],
   newest: ['vitest', 'jsdom'],
 }
